@@ -14,7 +14,8 @@ boost::json::object impactJson(const explain::incidents::Impact& impact)
 {
     boost::json::object json{{"failed", impact.tally.failed},
                              {"refused", impact.tally.refused},
-                             {"unanswered", impact.tally.timedOut}};
+                             {"unanswered", impact.tally.timedOut},
+                             {"writeOutage", impact.writeOutage.count()}};
     for (const auto column : explain::incidents::allImpactMetrics) {
         json[toText(column)] = impact.valueOf(column);
     }

@@ -5,6 +5,7 @@ namespace lightcone::analysis::requests {
 OutageDetector::OutageDetector(const trace::Capabilities& source, std::optional<Duration> timeout)
     : m_source(source)
     , m_fixedThreshold(timeout)
+    , m_isStarting(source.seesStart)
 {
 }
 
@@ -14,6 +15,11 @@ Duration OutageDetector::outageThreshold() const
     return m_fixedThreshold.value_or(
         std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
                   2 * std::min(m_lastTries.shortest(), longest)}));
+}
+
+Duration OutageDetector::minOutageLength() const
+{
+    return m_fixedThreshold.value_or(std::max(outageThreshold(), m_slowThreshold));
 }
 
 void OutageDetector::observeFault(Instant at)
@@ -27,6 +33,18 @@ void OutageDetector::observeRecovery(Instant at)
 {
     if (m_hadFault) {
         m_repairedAt = at;
+    }
+}
+
+void OutageDetector::endStartUp(Instant at)
+{
+    if (!std::exchange(m_isStarting, false) || !m_candidate) {
+        return;
+    }
+    if (m_open == 0) {
+        m_candidate.reset();
+    } else {
+        m_candidate = CandidateOutage{{at, at, false, m_candidate->outage.first}};
     }
 }
 
@@ -90,7 +108,7 @@ void OutageDetector::observeWaiting(Instant now, Instant oldest)
     }
 }
 
-void OutageDetector::observeEnd(const Request& request)
+void OutageDetector::observeEnd(const Request& request, bool isRoutineFailure)
 {
     if (!m_candidate || m_open == 0) {
         return;
@@ -98,23 +116,24 @@ void OutageDetector::observeEnd(const Request& request)
     --m_open;
     auto& outage = m_candidate->outage;
     outage.to = request.ended;
-    if (request.outcome != Outcome::Succeeded) {
+    if (request.outcome != Outcome::Succeeded && !isRoutineFailure) {
         ++m_candidate->failures;
         outage.errorResponses += request.hasResponse() ? 1 : 0;
         return;
     }
-    outage.last = request.end;
+    outage.last = isRoutineFailure ? EventId{} : request.end;
     // Some requests hang, and the other clients had merely not asked.
-    if (m_candidate->failures == 0 && request.submittedAt >= m_candidate->askedAt
-        && request.ended - m_candidate->askedAt <= outageThreshold()) {
+    const bool wasIdle = m_candidate->failures == 0 && request.submittedAt >= m_candidate->askedAt
+        && request.ended - m_candidate->askedAt <= minOutageLength();
+    if (std::exchange(m_isStarting, false) || wasIdle) {
         m_candidate.reset();
     }
     closeCandidate();
-    if (!m_firstTries.isFull()) {
+    if (!m_firstTries.isFull() && !isRoutineFailure) {
         m_firstTries.add(request.ended - request.triedAt);
     }
     // A try that has waited for a recovery does not show how long answers take now.
-    if (request.triedAt >= m_repairedAt.value_or(request.triedAt)) {
+    if (request.triedAt >= m_repairedAt.value_or(request.triedAt) && !isRoutineFailure) {
         m_lastTries.add(request.ended - request.triedAt);
     }
     // The quickest answers come first, so they say little while others are under way.
@@ -137,11 +156,14 @@ void OutageDetector::abandon()
 bool OutageDetector::isOutage(const CandidateOutage& candidateOutage) const
 {
     const auto& outage = candidateOutage.outage;
-    const auto minimum = outageThreshold();
-    // Before the first successes, nobody knows how long one usually takes.
-    const bool mayBeUsual =
-        !m_fixedThreshold && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= minimum);
-    return m_source.seesTimes && outage.to - outage.from > (mayBeUsual ? 10 : 1) * minimum
+    const auto minimum = minOutageLength();
+    // Before the first successes, the normal latency is unknown.
+    const bool mayBeUsual = m_source.seesStart
+        ? m_isStarting
+        : !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= outageThreshold());
+    return m_source.seesTimes && m_steppedAt < outage.from
+        && outage.to - outage.from
+        > (mayBeUsual && !m_fixedThreshold ? std::max(minimum, 10 * outageThreshold()) : minimum)
         && (candidateOutage.longest > minimum
             || candidateOutage.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
 }

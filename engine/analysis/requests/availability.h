@@ -64,7 +64,9 @@ public:
     OutageDetector(const trace::Capabilities&, std::optional<Duration> timeout);
 
     void observeSubmit(const Request&);
-    void observeEnd(const Request&);
+    /// `isRoutineFailure` is true for a prompt response that shows a working service, although it
+    /// reports a failure. Like a success, such a response ends an outage.
+    void observeEnd(const Request&, bool isRoutineFailure = false);
     /// Stops counting one open request, without a success or a failure. Used when it is unknown
     /// whether a client of real nodes is still waiting.
     void abandon();
@@ -76,6 +78,12 @@ public:
     void observePastWait(Outage, Instant now);
     void observeFault(Instant);
     void observeRecovery(Instant);
+    /// Ends the start-up, unless a success has already ended it. No outage begins before `at`.
+    void endStartUp(Instant at);
+    /// Reports that a user has chosen a step, so the time up to it says nothing about the protocol.
+    void observeManualStep(Instant at) { m_steppedAt = at; }
+    /// Sets the latency above which a request is slow. An outage is longer than that.
+    void setSlowThreshold(Duration threshold) { m_slowThreshold = threshold; }
     /// Reports that a real node is running without being recorded, so it may have served clients up
     /// to the given instant.
     void observeUnrecordedNode(Instant);
@@ -112,6 +120,7 @@ private:
         Instant askedAt = Instant::max(); ///< when the interval's first request was submitted
     };
 
+    [[nodiscard]] Duration minOutageLength() const;
     [[nodiscard]] bool isOutage(const CandidateOutage&) const;
     void closeCandidate();
 
@@ -119,6 +128,9 @@ private:
     std::optional<Duration> m_fixedThreshold;
     RecentMedian<9> m_firstTries;
     RecentMedian<5> m_lastTries;
+    Duration m_slowThreshold{};
+    bool m_isStarting; ///< true until the first success or fault, if the source sees the start
+    std::optional<Instant> m_steppedAt;
     bool m_hadFault = false;
     std::optional<Instant> m_repairedAt; ///< the latest recovery since the latest fault
     Instant m_knownSince = Instant::min(); ///< successes before this instant may be missing

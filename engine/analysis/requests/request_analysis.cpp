@@ -31,8 +31,7 @@ RequestAnalysis::RequestAnalysis(const trace::Trace& trace)
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
     , m_requests(trace)
-    , m_conditions(trace)
-    , m_disruptions(trace, m_conditions)
+    , m_disruptions(trace, conditions())
     , m_stale(trace)
     , m_marks(trace)
 {
@@ -46,10 +45,9 @@ void RequestAnalysis::readEvents(EventId last)
 
 const Request* RequestAnalysis::observe(EventId id, const trace::Event& event)
 {
-    m_conditions.observe(id, event);
+    const auto* request = m_requests.observe(id, event);
     m_disruptions.observe(id, event);
     m_stale.observe(id, event);
-    const auto* request = m_requests.observe(id, event);
     if (request == nullptr) {
         return nullptr;
     }
@@ -66,7 +64,7 @@ const Request* RequestAnalysis::observe(EventId id, const trace::Event& event)
 std::shared_ptr<const FaultList> RequestAnalysis::faultList() const
 {
     FaultSnapshot snapshot;
-    m_conditions.recorder().update(snapshot, size());
+    conditions().recorder().update(snapshot, size());
     return snapshot.list;
 }
 
@@ -107,7 +105,7 @@ void RequestAnalysis::handleEnd(const Request& request)
         m_bottlenecks.emplace(
             request.number,
             std::make_shared<const RequestBottlenecks>(requests::bottlenecksOf(
-                path, harm.failure, request.outcome == Outcome::Unknown, *m_trace, m_conditions)));
+                path, harm.failure, request.outcome == Outcome::Unknown, *m_trace, conditions())));
         if (m_backlog.isOn) {
             addOwnShares(m_backlog.ended, path);
         }
@@ -115,58 +113,12 @@ void RequestAnalysis::handleEnd(const Request& request)
             m_impacts.emplace(request.number, std::move(harm));
         }
     }
-    if (succeeded) {
-        updateBaseline(request);
-    }
-}
-
-/// The samples come from one stretch without faults, and then stay. So neither an overload nor the
-/// aftermath of a fault becomes usual.
-void RequestAnalysis::updateBaseline(const Request& success)
-{
-    m_firstSuccess = m_firstSuccess.value_or(success.ended);
-    auto& samples = success.submittedAt >= *m_firstSuccess ? m_baseline : m_early;
-    if (!samples.isFull()
-        && m_conditions.isFaultFreeSince(m_firstBaselineAt.value_or(success.begun))) {
-        m_firstBaselineAt = m_firstBaselineAt.value_or(success.begun);
-        samples.add(success.ended - success.triedAt);
-    }
-}
-
-/// Early requests may have waited for the cluster to start, so they count only if a fault has come
-/// before any other.
-Duration RequestAnalysis::baselineLatency() const
-{
-    return m_baseline.value() > Duration::zero() || m_conditions.empty() ? m_baseline.value()
-                                                                         : m_early.value();
-}
-
-Duration RequestAnalysis::slowThreshold() const
-{
-    const auto usual = baselineLatency();
-    if (!m_source.seesTimes) {
-        return Duration::max();
-    }
-    // A client and the node that it needs may both be far away, with nothing wrong.
-    auto margin = OutageDetector::minOutageThreshold;
-    for (const auto& region : m_trace->about().regions) {
-        for (const auto latency : region.latencies) {
-            margin =
-                std::max(margin, 4 * std::clamp<Duration>(latency, {}, std::chrono::hours(24)));
-        }
-    }
-    using namespace std::chrono_literals;
-    const auto limit = usual > Duration::zero() ? usual + std::max(usual, margin)
-        : m_conditions.empty()                  ? 10 * m_requests.outageDetector().outageThreshold()
-                                                : 2 * margin;
-    const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
-    return (limit + unit - 1ns) / unit * unit;
 }
 
 PathBuilder RequestAnalysis::makePathBuilder() const
 {
     m_marks.readEvents(size());
-    return {{*m_trace, m_requests, m_conditions, m_disruptions, m_marks, m_source.seesCauses,
+    return {{*m_trace, m_requests, conditions(), m_disruptions, m_marks, m_source.seesCauses,
              hasMarks()},
             m_reasonCache};
 }
@@ -272,7 +224,7 @@ std::shared_ptr<const RequestBottlenecks> RequestAnalysis::bottlenecksOf(const R
         return found->second;
     }
     return std::make_shared<const RequestBottlenecks>(
-        requests::bottlenecksOf(pathOf(request, now), {}, false, *m_trace, m_conditions));
+        requests::bottlenecksOf(pathOf(request, now), {}, false, *m_trace, conditions()));
 }
 
 CausePtr RequestAnalysis::causeAfter(NodeId node, node::Subject subject, EventId event,
@@ -298,7 +250,7 @@ CausePtr RequestAnalysis::whySilent(NodeId receiver, std::vector<NodeId> senders
                                     Instant to) const
 {
     const auto pauses =
-        m_conditions.during(from + (to - from) / 2, to, FaultCondition::Kind::Paused, receiver);
+        conditions().during(from + (to - from) / 2, to, FaultCondition::Kind::Paused, receiver);
     const Wait wait{node::MarkKind::Misses, receiver, 0, 1, std::move(senders)};
     for (const auto& pause : pauses) {
         if (2 * (std::min(pause.to, to) - std::max(pause.from, from)) >= to - from) {

@@ -51,8 +51,8 @@ public:
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
     [[nodiscard]] const RequestTracker& requests() const { return m_requests; }
-    [[nodiscard]] const FaultConditions& conditions() const { return m_conditions; }
-    [[nodiscard]] FaultConditions& conditions() { return m_conditions; }
+    [[nodiscard]] const FaultConditions& conditions() const { return m_requests.conditions(); }
+    [[nodiscard]] FaultConditions& conditions() { return m_requests.conditions(); }
     /// Returns the same faults as a RequestModel at size().
     [[nodiscard]] std::shared_ptr<const FaultList> faultList() const;
     [[nodiscard]] const DisruptionLog& disruptions() const { return m_disruptions; }
@@ -61,13 +61,8 @@ public:
     /// Returns true if the protocol marks what its nodes wait for.
     [[nodiscard]] bool hasMarks() const { return !m_trace->about().card.pictures.waits.empty(); }
 
-    /// Returns the median duration of the last attempt over the first fault-free successes, or zero
-    /// if unknown. README.md has the full definition.
-    [[nodiscard]] Duration baselineLatency() const;
-
-    /// Returns the latency above which a request counts as slow, rounded up to the precision in
-    /// which it is displayed.
-    [[nodiscard]] Duration slowThreshold() const;
+    [[nodiscard]] Duration baselineLatency() const { return m_requests.baselineLatency(); }
+    [[nodiscard]] Duration slowThreshold() const { return m_requests.slowThreshold(); }
 
     /// Returns the request's critical path. `now` matters only for a pending request.
     [[nodiscard]] CriticalPath pathOf(const Request&, Instant now) const;
@@ -116,22 +111,16 @@ private:
                                      const std::vector<DelayShare>& running) const;
     void handleBegin(const Request&);
     void handleEnd(const Request&);
-    void updateBaseline(const Request& success);
 
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
     RequestTracker m_requests;
-    FaultConditions m_conditions;
     DisruptionLog m_disruptions;
     StaleReadDetector m_stale;
     std::uint64_t m_staleCount = 0;
     mutable MarkIndex m_marks; ///< updated only when a path is needed
     ReasonCache m_reasonCache;
     std::optional<CriticalPath> m_latestPath;
-    RecentMedian<25> m_baseline;
-    RecentMedian<25> m_early; ///< requests submitted before the first success
-    std::optional<Instant> m_firstSuccess;
-    std::optional<Instant> m_firstBaselineAt; ///< when the first sampled request began
     Backlog m_backlog;
     mutable std::tuple<EventId, Instant, std::vector<DelayShare>>
         m_runningNow; ///< caches sharesOfRunning() for queued requests

@@ -61,7 +61,6 @@ struct RequestModel::SharedState
         } else if (event.kind == trace::Kind::Act) {
             acts.append({faults::actions::actOf(trace.about(), event), id});
         }
-        recorder.observe(id, event);
         if (!firstGap) {
             coverage.observe(id, event);
             firstGap = coverage.isCompleteSince(id) ? EventId{} : id;
@@ -71,7 +70,6 @@ struct RequestModel::SharedState
     std::mutex mutex;
     const trace::Trace& trace;
     RequestTracker requests;
-    FaultRecorder recorder{trace};
     trace::StepCoverage coverage{trace.about()};
     EventId firstGap{};
     AppendOnlyList<ParsedAct> acts;
@@ -119,7 +117,7 @@ const faults::actions::StoredAct& RequestModel::actAt(EventId id) const
 std::shared_ptr<const FaultList> RequestModel::faults() const
 {
     const std::lock_guard lock(m_shared->mutex);
-    m_shared->recorder.update(m_faults, m_size);
+    m_shared->requests.conditions().recorder().update(m_faults, m_size);
     return m_faults.list;
 }
 
@@ -200,6 +198,12 @@ std::vector<Outage> RequestModel::outages(Instant end) const
     const std::lock_guard lock(m_shared->mutex);
     const auto& requests = m_shared->requests;
     return requests.outages(requests.size() ? std::max(end, trace()[requests.size()].at) : end);
+}
+
+Instant RequestModel::endOfStartUpRequests() const
+{
+    const std::lock_guard lock(m_shared->mutex);
+    return m_shared->requests.endOfStartUpRequests();
 }
 
 Duration RequestModel::outageThreshold() const

@@ -68,12 +68,14 @@ public:
     /// requests.
     [[nodiscard]] std::vector<EventId> staleReads() const;
 
-    // Later events can prove an outage, so the next two functions use all published events,
+    // Later events can prove an outage, so the next three functions use all published events,
     // including those after size().
     /// Returns the outages. An open outage lasts until `end` or the latest event, whichever is
     /// later.
     [[nodiscard]] std::vector<Outage> outages(Instant end) const;
     [[nodiscard]] Duration outageThreshold() const;
+    /// See RequestTracker::endOfStartUpRequests().
+    [[nodiscard]] Instant endOfStartUpRequests() const;
 
 private:
     struct SharedState;

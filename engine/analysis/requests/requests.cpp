@@ -51,7 +51,8 @@ bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
 }
 
 /// The answer to a request that makes or mends a fault is no service, so it ends no outage.
-void tellEnd(OutageDetector& availability, const Request& request, const trace::Trace& trace)
+void tellEnd(OutageDetector& availability, const Request& request, const trace::Trace& trace,
+             Duration slowThreshold)
 {
     const auto cause = trace[request.begin].cause;
     const auto& payload = trace[request.end].payload;
@@ -70,7 +71,10 @@ void tellEnd(OutageDetector& availability, const Request& request, const trace::
         && std::ranges::any_of(trace.about().card.pictures.episodes, isItsRow)) {
         availability.abandon();
     } else {
-        availability.observeEnd(request);
+        const bool isRoutineFailure = request.outcome == Outcome::Failed
+            && trace.about().card.pictures.failures[request.failure].voice == node::Voice::Routine
+            && request.latency() <= slowThreshold;
+        availability.observeEnd(request, isRoutineFailure);
     }
 }
 
@@ -104,7 +108,47 @@ RequestTracker::RequestTracker(const trace::Trace& trace, std::optional<Duration
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
     , m_outageDetector(m_source, timeout)
+    , m_conditions(trace)
+    , m_baseline(trace.about())
 {
+    updateSlowThreshold();
+}
+
+RequestTracker::RequestTracker(const trace::Trace& trace, const ImpactRule& rule)
+    : RequestTracker(trace)
+{
+    m_rule = rule;
+    updateSlowThreshold();
+}
+
+void RequestTracker::updateSlowThreshold()
+{
+    m_slowThreshold = m_rule
+        ? m_rule->slowThreshold
+        : m_baseline.slowThreshold(m_conditions, m_outageDetector.outageThreshold());
+    m_outageDetector.setSlowThreshold(m_slowThreshold);
+}
+
+void RequestTracker::observeConditions(EventId id, const trace::Event& event)
+{
+    m_conditions.observe(id, event);
+    const bool endsByRule = m_rule && event.at >= m_rule->startedUpAt;
+    if (!m_hasHadFault && (endsByRule || !m_conditions.empty())) {
+        m_hasHadFault = true;
+        m_outageDetector.endStartUp(endsByRule ? m_rule->startedUpAt : event.at);
+        updateSlowThreshold();
+    }
+    if (event.kind == trace::Kind::Act
+        && faults::actions::actOf(m_trace->about(), event).verb == faults::actions::Verb::Pick) {
+        m_manualSteps.push_back(event.at);
+        m_outageDetector.observeManualStep(event.at);
+    }
+}
+
+bool RequestTracker::wasSteppedBetween(Instant from, Instant to) const
+{
+    const auto step = std::ranges::lower_bound(m_manualSteps, from);
+    return step != m_manualSteps.end() && *step <= to;
 }
 
 void RequestTracker::readEvents(EventId last)
@@ -117,6 +161,7 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     m_size = id;
+    observeConditions(id, event);
     if (!m_source.seesStart) {
         observeContact(event);
     }
@@ -265,8 +310,15 @@ void RequestTracker::endRequest(Request& request, EventId id, const trace::Event
             event.at, m_source.seesStart ? oldest() : std::min(oldest(), request.submittedAt));
         m_running.erase(request.number);
         if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
-            tellEnd(m_outageDetector, request, *m_trace);
+            tellEnd(m_outageDetector, request, *m_trace, m_slowThreshold);
         }
+    }
+    if (request.outcome == Outcome::Succeeded) {
+        if (m_source.seesStart && !m_hasHadFault && m_baseline.isEarly(request)) {
+            m_endOfStartUpRequests = request.ended;
+        }
+        m_baseline.observeSuccess(request, m_conditions);
+        updateSlowThreshold();
     }
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests/availability.h"
+#include "engine/analysis/requests/latency_baseline.h"
 
 #include <boost/unordered/unordered_flat_map.hpp>
 
@@ -16,6 +16,13 @@ std::optional<std::uint16_t> failureOf(const trace::RunInfo&, const node::Payloa
 /// Returns a request's name, such as "c4#3".
 std::string nameOf(RequestId, const trace::RunInfo&);
 
+/// What a rerun takes from the original run, so that omitting a fault does not change the rules.
+struct ImpactRule
+{
+    Duration slowThreshold{};
+    Instant startedUpAt{}; ///< the latest end of the start-up
+};
+
 /// Pairs requests with their attempts and responses while a trace grows. All other code relies on
 /// this pairing.
 class RequestTracker
@@ -24,6 +31,7 @@ public:
     /// The trace must outlive the tracker. `timeout` fixes the outage threshold; see
     /// OutageDetector.
     explicit RequestTracker(const trace::Trace&, std::optional<Duration> timeout = {});
+    RequestTracker(const trace::Trace&, const ImpactRule&);
 
     /// Processes the next event. Returns the request that the event queues, begins or ends, or else
     /// nullptr. The pointer is valid until the next call.
@@ -57,6 +65,24 @@ public:
     /// Returns the Deliver event that ended the request, or EventId {} if no message ended it.
     [[nodiscard]] EventId responseOf(const Request&) const;
 
+    [[nodiscard]] const FaultConditions& conditions() const { return m_conditions; }
+    [[nodiscard]] FaultConditions& conditions() { return m_conditions; }
+
+    /// Returns the median duration of the last attempt over the first fault-free successes, or zero
+    /// if unknown. README.md has the full definition.
+    [[nodiscard]] Duration baselineLatency() const { return m_baseline.value(m_conditions); }
+
+    /// Returns the latency above which a request counts as slow, rounded up to the precision in
+    /// which it is displayed.
+    [[nodiscard]] Duration slowThreshold() const { return m_slowThreshold; }
+
+    /// Returns when the last request succeeded that was submitted before the first success, and
+    /// that ended before the first fault. Returns Instant::min() if there is none.
+    [[nodiscard]] Instant endOfStartUpRequests() const { return m_endOfStartUpRequests; }
+
+    /// Returns true if a user has chosen a step in [from, to].
+    [[nodiscard]] bool wasSteppedBetween(Instant from, Instant to) const;
+
     [[nodiscard]] const OutageDetector& outageDetector() const { return m_outageDetector; }
     [[nodiscard]] std::optional<Outage> currentOutage(Instant now) const;
     [[nodiscard]] std::vector<Outage> outages(Instant now) const;
@@ -75,12 +101,21 @@ private:
     void observeWait(const Request&, Instant from, Instant now);
     void observeContact(const trace::Event&);
     void abandonSilent(Instant now);
+    void observeConditions(EventId, const trace::Event&);
+    void updateSlowThreshold();
     bool reportFaultChange(const trace::Event&);
     [[nodiscard]] Instant oldest() const;
 
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
     OutageDetector m_outageDetector;
+    FaultConditions m_conditions;
+    LatencyBaseline m_baseline;
+    std::optional<ImpactRule> m_rule;
+    Duration m_slowThreshold{};
+    bool m_hasHadFault = false;
+    Instant m_endOfStartUpRequests = Instant::min();
+    std::vector<Instant> m_manualSteps;
     EventId m_size{};
     std::vector<Request> m_all;
     std::vector<std::uint32_t> m_ended;

@@ -1,6 +1,7 @@
 #include "engine/explain/incidents/impact.h"
 
 #include "engine/analysis/requests/stale_reads.h"
+#include "engine/analysis/requests/write_outages.h"
 #include "engine/trace/losses.h"
 
 #include <algorithm>
@@ -53,12 +54,17 @@ Impact impactOf(const trace::Trace& trace, const analysis::requests::RequestTrac
             impact.lostWrites += std::max<std::size_t>(loss.writes.size(), 1);
         }
     }
+    for (const auto& outage :
+         writeOutagesBetween(requests, trace.about(), range.from, range.to, now)) {
+        impact.writeOutage += std::max(
+            std::min(outage.to, range.to) - std::max(outage.from, range.from), Duration::zero());
+    }
     return impact;
 }
 
 Impact impactOf(const trace::Trace& trace, const ImpactRange& range, Instant now)
 {
-    analysis::requests::RequestTracker requests(trace);
+    analysis::requests::RequestTracker requests(trace, {range.slowAfter, range.from});
     analysis::requests::StaleReadDetector reads(trace);
     std::vector<Instant> stale;
     trace::forEach(trace, EventId(1), EventId(trace.size()),

@@ -39,6 +39,7 @@ struct Impact
     std::uint64_t waiting = 0;
     std::uint64_t staleReads = 0;
     std::uint64_t lostWrites = 0;
+    Duration writeOutage{}; ///< the time in which no write succeeded, although reads went on
 
     /// Returns the metric as a count or in nanoseconds.
     [[nodiscard]] std::int64_t valueOf(ImpactMetric) const;
@@ -53,7 +54,9 @@ bool isAwaited(const analysis::requests::RequestTracker&, const analysis::reques
 Impact impactOf(const trace::Trace&, const analysis::requests::RequestTracker&,
                 std::span<const Instant> stale, const ImpactRange&, Instant now);
 
-/// Measures the impact in a run whose requests have not been analysed yet.
+/// Measures the impact in a run whose requests have not been analysed yet, such as a rerun. The
+/// range's slow threshold also applies to outages, and the start-up ends no later than the range
+/// begins.
 Impact impactOf(const trace::Trace&, const ImpactRange&, Instant now);
 
 } // namespace lightcone::explain::incidents

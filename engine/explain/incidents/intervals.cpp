@@ -21,27 +21,6 @@ IncidentInterval intervalOfFault(const Episode& fault,
     return {fault.from, to, fault.id(), to, fault.open || rejoins};
 }
 
-/// Returns when the requests had ended that were submitted before the cluster served its first
-/// request. Returns Instant::min() if a fault came before that.
-Instant endOfStartUp(const analysis::requests::RequestAnalysis& facts, Instant firstFault)
-{
-    const auto& requests = facts.requests();
-    const auto first = std::ranges::find(requests.ended(), Outcome::Succeeded,
-                                         [&](auto index) { return requests.all()[index].outcome; });
-    auto end = Instant::min();
-    if (first == requests.ended().end()
-        || !trace::capabilitiesOf(facts.trace().about()).seesStart) {
-        return end;
-    }
-    for (const auto& request : requests.all()) {
-        if (request.submittedAt >= requests.all()[*first].ended) {
-            break;
-        }
-        end = std::max(end, request.ended);
-    }
-    return end < firstFault ? end : Instant::min();
-}
-
 /// Harm begins when it shows. So a request that is under way at a fault does not come before it.
 void addRequests(std::vector<IncidentInterval>& all,
                  const analysis::requests::RequestAnalysis& facts, Instant startedUp, Instant now)
@@ -134,11 +113,9 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
 {
     std::vector<IncidentInterval> all;
     const auto list = facts.faultList();
-    auto firstFault = Instant::max();
     for (const auto& each : episodeLog.findings) {
         if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier)
             && !each.logged) {
-            firstFault = std::min(firstFault, each.from);
             all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
             // A repeated fault is one incident, including the time between its occurrences.
             if (const auto* fault = list->find(each.id())) {
@@ -165,7 +142,7 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
         all.push_back(
             {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .impactEnds = at});
     }
-    addRequests(all, facts, endOfStartUp(facts, firstFault), episodeLog.now);
+    addRequests(all, facts, facts.requests().endOfStartUpRequests(), episodeLog.now);
     std::ranges::stable_sort(all, {}, &IncidentInterval::from);
 
     // The harm of one fault may not have shown yet when the next one comes.
@@ -179,6 +156,10 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
             joined.push_back(each);
         }
     }
+    // The user has chosen how long these took, so their episodes are listed instead.
+    std::erase_if(joined, [&](const IncidentInterval& each) {
+        return facts.requests().wasSteppedBetween(each.from, each.to);
+    });
     return joined;
 }
 

@@ -32,7 +32,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"told", "an operator had told {node} to fail a step"},
         {"cancelled", "a client cancelled saga {subject}"},
     };
-    pictures.failures = {{"Ended", "state=compensated", "undone"},
+    pictures.failures = {{"Ended", "state=compensated", "undone", node::Voice::Routine},
                          {"Ended", "state=parked", "parked"}};
     pictures.episodes = {
         // Perhaps only the acknowledgement is lost, so the saga need not be stuck.

@@ -385,7 +385,7 @@ private:
     std::uint64_t m_asked = 0;
     /// From the oldest open operation to the newest one; nothing for those that have ended.
     std::deque<std::optional<Instant>> m_intendedStarts;
-    analysis::requests::OutageDetector m_availability{{}, {}};
+    analysis::requests::OutageDetector m_availability{{.seesStart = false}, {}};
     trace::RunInfo m_about; ///< only its card
     std::uint64_t m_timedOutBefore = 0;
     std::uint32_t m_turn = 0;

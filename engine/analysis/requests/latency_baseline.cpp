@@ -1,0 +1,52 @@
+#include "engine/analysis/requests/latency_baseline.h"
+
+namespace lightcone::analysis::requests {
+
+LatencyBaseline::LatencyBaseline(const trace::RunInfo& about)
+    : m_seesTimes(trace::capabilitiesOf(about).seesTimes)
+{
+    // A client and the node that it needs may both be far away, with nothing wrong.
+    for (const auto& region : about.regions) {
+        for (const auto latency : region.latencies) {
+            m_margin =
+                std::max(m_margin, 4 * std::clamp<Duration>(latency, {}, std::chrono::hours(24)));
+        }
+    }
+}
+
+/// The samples come from one interval without faults, and then stay. So neither an overload nor the
+/// aftermath of a fault becomes the baseline.
+void LatencyBaseline::observeSuccess(const Request& success, const FaultConditions& conditions)
+{
+    m_firstSuccess = m_firstSuccess.value_or(success.ended);
+    auto& samples = isEarly(success) ? m_earlySamples : m_samples;
+    if (!samples.isFull() && conditions.isFaultFreeSince(m_firstSampleAt.value_or(success.begun))) {
+        m_firstSampleAt = m_firstSampleAt.value_or(success.begun);
+        samples.add(success.ended - success.triedAt);
+    }
+}
+
+/// Early requests may have waited for the cluster to start, so they count only if a fault has come
+/// before any other sample.
+Duration LatencyBaseline::value(const FaultConditions& conditions) const
+{
+    return m_samples.value() > Duration::zero() || conditions.empty() ? m_samples.value()
+                                                                      : m_earlySamples.value();
+}
+
+Duration LatencyBaseline::slowThreshold(const FaultConditions& conditions,
+                                        Duration outageThreshold) const
+{
+    using namespace std::chrono_literals;
+    if (!m_seesTimes) {
+        return Duration::max();
+    }
+    const auto baseline = value(conditions);
+    const auto limit = baseline > Duration::zero() ? baseline + std::max(baseline, m_margin)
+        : conditions.empty()                       ? 10 * outageThreshold
+                                                   : 2 * m_margin;
+    const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
+    return (limit + unit - 1ns) / unit * unit;
+}
+
+} // namespace lightcone::analysis::requests

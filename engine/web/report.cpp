@@ -183,7 +183,7 @@ private:
             const auto& quoted = episode.logged->quotes.front().time;
             text = quoted.find(':') != std::string::npos ? quoted + " · " : "";
         }
-        return text + explain::episodes::instantText(episode.from, m_about);
+        return text + explain::episodes::instantText(episode.listedAt(), m_about);
     }
 
     [[nodiscard]] std::string overviewOf(const explain::episodes::EpisodeLog& episodeLog,
@@ -319,7 +319,7 @@ private:
             + element("time",
                       timeOfDayAt(incident.begins)
                           + explain::episodes::instantText(incident.begins, m_about))
-            + "</h2>\n" + linesOf(figure.lines) + linesOf(card.causes) + tableOf(card.table)
+            + "</h2>\n" + linesOf(figure.lines) + tableOf(card.table)
             + element("p", card.conclusion, R"( class="conclusion")")
             + toSvg(card.drawStrip(reportWidth, m_measure), m_palette, m_own("Overview"))
             + element("p", card.requestTitle, R"( class="conclusion")") + diagramOf(figure)

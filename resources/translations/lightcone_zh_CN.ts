@@ -8032,6 +8032,10 @@
         <translation>收起</translation>
     </message>
     <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
         <source>Reruns</source>
         <translation>重跑</translation>
     </message>

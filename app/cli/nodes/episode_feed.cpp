@@ -127,9 +127,8 @@ void EpisodeFeed::printIncident(const explain::incidents::Incident& incident,
     auto text = textOf(incident, trace.about(), {},
                        [&](Instant at) { return shortFeedTime(feedTime(trace, at)); });
     text.lines.clear(); // the feed has printed them as episodes
-    text.more.clear();
     auto body = fmt::format("{}\n", describe::printableLine(titleOf(text)));
-    for (const auto& line : plainLinesOf(text, nullptr, trace.about(), false)) {
+    for (const auto& line : plainLinesOf(text, nullptr, false)) {
         body += fmt::format("{:13}{}\n", "", describe::printableLine(line));
     }
     const auto known = printedLines.waiting.find(body);

@@ -25,8 +25,8 @@ using search::experiment::MitigationsText;
 
 const char* scoredMetricKey(search::experiment::ScoredMetric metric)
 {
-    constexpr std::array keys{"violations", "lostWrites", "staleReads", "errors",
-                              "outage",     "slow",       "p99"};
+    constexpr std::array keys{"violations", "lostWrites",  "staleReads", "errors",
+                              "outage",     "writeOutage", "slow",       "p99"};
     static_assert(keys.size() == search::experiment::allScoredMetrics.size());
     return keys.at(static_cast<std::size_t>(metric));
 }

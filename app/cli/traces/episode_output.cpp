@@ -52,7 +52,7 @@ boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
 std::string episodeText(const explain::episodes::Episode& episode, const trace::RunInfo& about)
 {
     const auto description = explain::episodes::formatEpisode(episode, about, {});
-    auto when = explain::episodes::instantText(episode.from, about);
+    auto when = explain::episodes::instantText(episode.listedAt(), about);
     when = when.empty() ? fmt::format("#{}", episode.event.value) : when;
     auto text = fmt::format("{:>9}  {}\n", when, describe::printableLine(description.title));
     for (const auto& line : description.lines) {

@@ -78,6 +78,10 @@ boost::json::object episodeLogJson(const std::string& file,
         outages.emplace_back(boost::json::array{outage.from.time_since_epoch().count(),
                                                 outage.to.time_since_epoch().count()});
     }
+    boost::json::array stalls;
+    for (const auto& stall : episodeLog.stalls) {
+        stalls.emplace_back(stallJson(stall, about));
+    }
     return {{"file", file},
             {"protocol", about.card.id},
             {"events", episodeLog.last.value},
@@ -85,6 +89,7 @@ boost::json::object episodeLogJson(const std::string& file,
             {"incidents", std::move(reported)},
             {"episodes", std::move(all)},
             {"outages", std::move(outages)},
+            {"stalls", std::move(stalls)},
             {"present", currentStateJson(episodeLog, about)}};
 }
 
@@ -182,6 +187,7 @@ void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episod
         return range.misses(each.from, each.to, each.open);
     };
     std::erase_if(episodeLog.outages, isOutside);
+    std::erase_if(episodeLog.stalls, isOutside);
     std::erase_if(outline.entries, [&](const explain::incidents::RunOutline::Entry& entry) {
         const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         return incident != nullptr
@@ -227,7 +233,7 @@ int explain(const Arguments& arguments)
     given.add()("json", "print a JSON object");
     given.add()("request", options::value<std::string>(),
                 "explain one request: its name (c2#4), the number of its event, or slowest");
-    given.add()("all", "print every line of each incident");
+    given.add()("all", "also print the events and the table of reruns of each incident");
     given.add()("no-reruns", "do not rerun a simulation to measure the impact of each fault");
     given.addUnabbreviated()(
         "from", options::value<std::string>(),

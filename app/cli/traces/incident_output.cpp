@@ -1,6 +1,7 @@
 #include "app/cli/traces/incident_output.h"
 
 #include "app/cli/traces/cause_json.h"
+#include "engine/analysis/stalls/stall_rows.h"
 #include "engine/describe/printable.h"
 #include "engine/explain/incidents/incident_text.h"
 
@@ -94,6 +95,27 @@ boost::json::array causeSharesJson(const std::vector<explain::incidents::CauseSh
 
 } // namespace
 
+boost::json::object stallJson(const analysis::stalls::Stall& stall, const trace::RunInfo& about)
+{
+    const auto namesOf = [&](const std::vector<NodeId>& nodes) {
+        boost::json::array names;
+        for (const auto node : nodes) {
+            names.emplace_back(about.nameOf(node));
+        }
+        return names;
+    };
+    const auto* card = cardOf(stall, about);
+    return {{"kind", toText(stall.kind)},
+            {"name", card != nullptr ? std::string_view(card->name) : toText(stall.kind)},
+            {"from", stall.from.time_since_epoch().count()},
+            {"to", stall.to.time_since_epoch().count()},
+            {"open", stall.open},
+            {"nodes", namesOf(stall.nodes)},
+            {"awaited", namesOf(stall.awaited)},
+            {"faults", eventNumbersJson(stall.cause.faults)},
+            {"requests", stall.requests.size()}};
+}
+
 std::string incidentText(const explain::incidents::Incident& incident,
                          const std::optional<explain::incidents::CostTable>& table,
                          const trace::RunInfo& about, bool isUnfolded)
@@ -103,7 +125,7 @@ std::string incidentText(const explain::incidents::Incident& incident,
         table ? textOf(incident, *table, about, {}) : explain::incidents::CostTableText{};
     auto text = fmt::format("{:>9}  {}\n", explain::episodes::instantText(incident.begins, about),
                             describe::printableLine(titleOf(words)));
-    for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, about, isUnfolded)) {
+    for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, isUnfolded)) {
         text += line.empty() ? "\n" : fmt::format("{:11}{}\n", "", describe::printableLine(line));
     }
     return text;
@@ -128,6 +150,13 @@ boost::json::object incidentJson(const explain::incidents::Incident& incident,
     for (const auto index : incident.episodes) {
         episodes.emplace_back(index + 1);
     }
+    boost::json::array stalls;
+    for (const auto& group : incident.stalls) {
+        auto json = stallJson(group.stall, about);
+        json["nanoseconds"] = group.length.count();
+        json["intervals"] = group.intervals;
+        stalls.emplace_back(std::move(json));
+    }
     const auto* typical = incident.mainCause();
     return {
         {"headline", text.headline},
@@ -142,6 +171,7 @@ boost::json::object incidentJson(const explain::incidents::Incident& incident,
         {"slowAfter", incident.range.slowAfter.count()},
         {"usualLatency", incident.baselineLatency.count()},
         {"medianLatency", incident.median.count()},
+        {"stalls", std::move(stalls)},
         {"lines", std::move(lines)},
         {"longestWait", incident.breakdown.longestWait.count()},
         {"waits", causeSharesJson(incident.breakdown.waits, "nanoseconds", about)},

@@ -17,4 +17,6 @@ boost::json::object incidentJson(const explain::incidents::Incident&,
                                  const std::optional<explain::incidents::CostTable>&,
                                  const trace::RunInfo&);
 
+boost::json::object stallJson(const analysis::stalls::Stall&, const trace::RunInfo&);
+
 } // namespace lightcone::cli

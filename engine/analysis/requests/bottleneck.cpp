@@ -122,6 +122,30 @@ public:
         return {};
     }
 
+    /// Returns the member that was stopped for the longest part of a segment which only a request's
+    /// age shows, with that part's length.
+    [[nodiscard]] std::pair<NodeId, Duration> stoppedDuring(const PathSegment& segment) const
+    {
+        std::pair<NodeId, Duration> longest;
+        if (segment.kind != PathSegment::Kind::Unknown || !isClient(segment.node)
+            || trace::capabilitiesOf(m_trace.about()).seesStart) {
+            return longest;
+        }
+        for (const auto& member : m_trace.about().members) {
+            Duration stopped{};
+            for (const auto kind : {FaultCondition::Kind::Down, FaultCondition::Kind::Paused}) {
+                for (const auto& each :
+                     m_conditions.during(segment.from, segment.to, kind, member.id)) {
+                    stopped += std::min(each.to, segment.to) - std::max(each.from, segment.from);
+                }
+            }
+            if (stopped > longest.second) {
+                longest = {member.id, std::min(stopped, segment.length())};
+            }
+        }
+        return longest;
+    }
+
     [[nodiscard]] const Wait* findLockWait(const CauseChain& cause) const
     {
         const auto& rows = m_trace.about().card.pictures.waits;
@@ -260,6 +284,13 @@ RequestBottlenecks bottlenecksOf(const CriticalPath& path, const CausePtr& failu
         }
     };
     for (const auto& segment : path.segments) {
+        if (const auto [node, time] = finder.stoppedDuring(segment); node) {
+            add({Bottleneck::Kind::Unread, node}, time);
+            if (time < segment.length()) {
+                add({}, segment.length() - time);
+            }
+            continue;
+        }
         // After the repair, only a back-off or a client's timeout delays the next attempt.
         const bool awaitsRetry = segment.kind == PathSegment::Kind::Retry
             || (segment.kind == PathSegment::Kind::Silence && isClient(segment.node));

@@ -25,6 +25,9 @@ struct Bottleneck
         Wait, ///< the only wait in `cause`, for which nothing is known to have gone wrong
         Retry, ///< `node` is unset for clients
         ClientQueue,
+        /// No real node had read the request yet, while `node` was down or paused. The trace does
+        /// not show where the client waited.
+        Unread,
     };
 
     Kind kind = Kind::Unknown;

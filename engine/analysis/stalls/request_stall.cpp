@@ -59,6 +59,18 @@ bool isUnansweredAttempt(const CauseChain& cause)
     });
 }
 
+/// Returns the node whose slow disk is the only root cause, unless another node waited for it.
+NodeId nodeWithOwnSlowDisk(const CauseChain& cause)
+{
+    if (cause.rootCauses.size() != 1
+        || cause.rootCauses.front().kind != RootCause::Kind::SlowDisk) {
+        return {};
+    }
+    const auto node = cause.rootCauses.front().node;
+    const auto outermost = std::ranges::find_if_not(cause.waits, isClient, &requests::Wait::node);
+    return outermost == cause.waits.end() || outermost->node == node ? node : NodeId{};
+}
+
 /// Returns the stall that a chain of waits shows in [from, to], according to the first row that
 /// names one of the waits.
 std::optional<Stall> stallOfChain(const CauseChain& cause, Instant from, Instant to,
@@ -71,6 +83,9 @@ std::optional<Stall> stallOfChain(const CauseChain& cause, Instant from, Instant
         addRootCauses(stall.cause, cause);
         return stall;
     };
+    if (const auto node = nodeWithOwnSlowDisk(cause)) {
+        return make(StallKind::SlowDisk, 0, {.node = node});
+    }
     for (const auto& row : rows) {
         const auto wait =
             std::ranges::find_first_of(cause.waits, row.waits, {}, &requests::Wait::row);
@@ -140,7 +155,11 @@ public:
             }
         }
         // As for mainCauseOf(), a third of the time explains a request.
-        const bool isExplained = time > served / 3 && (isSlow || !m_request.hasResponse());
+        Duration ofReason{};
+        for (const auto& each : m_shares) {
+            ofReason += each.stall.hasSameReason(largest->stall) ? each.time : Duration::zero();
+        }
+        const bool isExplained = ofReason > served / 3 && (isSlow || !m_request.hasResponse());
         return isExplained ? RequestStall(std::move(largest->stall)) : RequestStall();
     }
 
@@ -200,8 +219,9 @@ private:
 
     [[nodiscard]] std::vector<StallShare>::iterator shareOf(const Stall& stall)
     {
-        return std::ranges::find_if(
-            m_shares, [&](const StallShare& each) { return each.stall.hasSameReason(stall); });
+        return std::ranges::find_if(m_shares, [&](const StallShare& each) {
+            return each.stall.hasSameReason(stall) && each.stall.cause.faults == stall.cause.faults;
+        });
     }
 
     /// A node may refuse a request at once, so the reason counts even without a wait.
@@ -239,7 +259,9 @@ private:
     Instant m_end;
     const requests::RequestAnalysis& m_analysis;
     const ClusterStallLog& m_cluster;
-    std::vector<StallShare> m_shares; ///< one for each reason
+    /// One for each reason and set of faults, so that a fault which the request only brushed is not
+    /// named with the one that held it up.
+    std::vector<StallShare> m_shares;
 };
 
 } // namespace

@@ -54,8 +54,8 @@ void addRootCauses(requests::CauseChain& into, const requests::CauseChain& from)
 
 std::string_view toText(StallKind kind)
 {
-    constexpr std::array<std::string_view, 6> names{"noQuorum", "noMember",   "noLeader",
-                                                    "wait",     "noResponse", "capacity"};
+    constexpr std::array<std::string_view, 7> names{"noQuorum",   "noMember", "noLeader", "wait",
+                                                    "noResponse", "capacity", "slowDisk"};
     return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -19,6 +19,7 @@ enum class StallKind : std::uint8_t {
     Wait, ///< nodes were in one of the waits that a row of the card names
     NoResponse, ///< clients waited for a node that was down, paused or cut off from them
     Capacity, ///< requests were queued for a busy resource, or were shed
+    SlowDisk, ///< nodes waited for their own slow disks
 };
 
 struct Stall

@@ -210,14 +210,20 @@ TriggerWithCause ElectionTracker::whyCampaign(NodeId node, EventId id,
             return because(Trigger::Kind::HandOver, step.peer, id);
         }
     }
-    if (const EventId act(id.value - 1); act && step.kind == trace::Kind::Timer
-        && faults::actions::actOf(trace.about(), trace[act]).verb
-            == faults::actions::Verb::FireTimer) {
+    const EventId act(id.value - 1);
+    const auto verb = act && step.kind == trace::Kind::Timer
+        ? faults::actions::actOf(trace.about(), trace[act]).verb
+        : faults::actions::Verb::Other;
+    if (verb == faults::actions::Verb::FireTimer) {
         return because(Trigger::Kind::Timer, node, act);
     }
     // Marks know which messages it has missed. Without them, only a complete silence shows.
     auto found = whySilent(node, step.at);
     const auto marked = m_cluster->whyLeaderless(node, id, step.at);
+    // A user can also pick a timer that a fault has made due, and the fault says more.
+    if (verb == faults::actions::Verb::Pick && !marked && !found.cause) {
+        return because(Trigger::Kind::Timer, node, act);
+    }
     return marked && (!found.cause || found.cause->faults != marked->faults)
         ? TriggerWithCause{{}, marked}
         : found;

@@ -234,6 +234,13 @@ struct Episode
     /// Returns the id by which the request analysis refers to this fault or recovery.
     [[nodiscard]] EventId id() const { return act ? act : event; }
 
+    /// Returns the time at which lists show the episode: its start, or for an election its win.
+    [[nodiscard]] Instant listedAt() const
+    {
+        const bool isWin = type == EpisodeType::Elected || type == EpisodeType::Failover;
+        return isWin && count == 1 && !logged ? to : from;
+    }
+
     template <class... Types>
     [[nodiscard]] bool is(Types... types) const
     {

@@ -496,6 +496,14 @@ Episode FaultTracker::withFinalDetails(Episode episode) const
         const auto* heal = act ? std::get_if<faults::actions::LinkAction>(&*act) : nullptr;
         episode.isFullyHealed = !act || episode.isOfNemesis || (heal != nullptr && !heal->from);
     }
+    // The end of a drift leaves the skew that the clock has gained.
+    if (episode.kind == EpisodeKind::Fault && episode.verb == faults::actions::Verb::ResetClock
+        && episode.nodes.size() == 1) {
+        const auto* left = m_conditions->find(ConditionKind::Clock, episode.nodes.front());
+        if (left != nullptr && left->clock.rate == 1) {
+            episode.values.emplace_back("remainder", "skew");
+        }
+    }
     // The trace does not say when a rule with a limit is used up.
     const bool isLimited = episode.type == EpisodeType::Rule
         && std::ranges::any_of(episode.values,

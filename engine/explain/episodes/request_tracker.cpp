@@ -491,6 +491,10 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
         present.service = queues || hangs || isRecent(m_failedAt) ? Service::Partly
             : m_untestedFault                                     ? Service::Unknown
                                                                   : Service::Served;
+    } else if (const auto& ended = m_requests->ended(); !ended.empty()
+               && m_requests->all()[ended.back()].outcome == Outcome::Failed
+               && isRecent(m_requests->all()[ended.back()].ended)) {
+        present.service = Service::Partly; // routine failures are no outage
     } else {
         present.service = running.empty() && !isRecent(m_failedAt) && !source.othersMayWrite
             ? Service::Idle

@@ -73,6 +73,8 @@ std::string bottleneckClause(const analysis::requests::Bottleneck& bottleneck,
         return fill(bottleneck.node ? "{who} waited to retry" : "clients waited to retry");
     case Kind::ClientQueue:
         return fill("no client was free");
+    case Kind::Unread:
+        return fill("requests were in flight while {who} was down or paused");
     case Kind::Unknown:
         break;
     }
@@ -81,18 +83,27 @@ std::string bottleneckClause(const analysis::requests::Bottleneck& bottleneck,
 
 } // namespace
 
-std::string textOf(const CauseShare& share, const trace::RunInfo& about,
-                   const render::Vocabulary& vocabulary)
+std::string causeClauseOf(const CauseShare& share, const trace::RunInfo& about,
+                          const render::Vocabulary& vocabulary)
 {
-    using analysis::requests::Outcome;
     const episodes::Episode none;
     const episodes::EpisodeFormatter formatter(none, about, vocabulary);
     auto why = share.response.empty()
         ? bottleneckClause(share.bottleneck, formatter, about)
         : formatter.formatPattern("the response was “{why}”",
                                   {{"why", vocabulary.translate(share.response)}});
-    why = share.isAtLock ? formatter.formatPattern("locks were held, because {why}", {{"why", why}})
-                         : why;
+    return share.isAtLock
+        ? formatter.formatPattern("locks were held, because {why}", {{"why", why}})
+        : why;
+}
+
+std::string textOf(const CauseShare& share, const trace::RunInfo& about,
+                   const render::Vocabulary& vocabulary)
+{
+    using analysis::requests::Outcome;
+    const episodes::Episode none;
+    const episodes::EpisodeFormatter formatter(none, about, vocabulary);
+    auto why = causeClauseOf(share, about, vocabulary);
     if (share.outcome == Outcome::Pending) {
         return why;
     }

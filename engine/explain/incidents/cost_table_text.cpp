@@ -112,56 +112,59 @@ constexpr std::array<std::pair<const char*, const char*>, allImpactMetrics.size(
      {"waiting", "waiting requests"},
      {"successes", "drop in successes"}}};
 
-/// Returns an empty text unless the reruns single out the same faults in every seed.
+/// Names the needed faults: "the crash of n1", "the crash of n1 or without the partition".
+std::string neededFaultsText(const CostConclusion& conclusion,
+                             const std::vector<std::string>& names,
+                             const EpisodeFormatter& narrator)
+{
+    std::string text;
+    for (const auto index : conclusion.needed) {
+        text = text.empty() ? names[index]
+                            : narrator.formatPattern("{one}, nor without {other}",
+                                                     {{"one", text}, {"other", names[index]}});
+    }
+    return conclusion.partners.empty()
+        ? text
+        : narrator.formatPattern("{what}, which needs {one} or {other} to do harm",
+                                 {{"what", text},
+                                  {"one", names[conclusion.partners.front()]},
+                                  {"other", names[conclusion.partners.back()]}});
+}
+
+/// Returns an empty text for an incident without impact.
 std::string conclusionText(const Incident& incident, const CostTable& table,
                            const std::vector<std::string>& names, const EpisodeFormatter& narrator)
 {
+    using Kind = CostConclusion::Kind;
     const auto conclusion = conclusionOf(incident, table);
-    if (conclusion.kind != CostConclusion::Kind::Needed) {
-        return {};
-    }
-    std::vector<std::string> needed;
-    for (const auto index : conclusion.needed) {
-        needed.push_back(names[index]);
-    }
-    const bool areAllFaults =
-        needed.size() > 1 && needed.size() == names.size()
-        && std::ranges::none_of(incident.suspects, [&](const SuspectedFault& each) {
-               return incident.lines[each.line].kind == IncidentEvent::Kind::LoadRise;
-           });
-    auto what = areAllFaults
-        ? narrator.formatPattern(needed.size() == 2 ? "both faults" : "all {number} faults",
-                                 {{"number", std::to_string(needed.size())}})
-        : narrator.joinAsList(needed);
-    if (!conclusion.partners.empty()) {
-        what = narrator.formatPattern("{what}, together with {one} or {other}",
-                                      {{"what", what},
-                                       {"one", names[conclusion.partners.front()]},
-                                       {"other", names[conclusion.partners.back()]}});
-    } else if (needed.size() > 1) {
-        what = narrator.formatPattern("{what} together", {{"what", what}});
-    }
-    if (!conclusion.aggravating.empty()) {
-        std::vector<std::string> others;
-        for (const auto index : conclusion.aggravating) {
-            others.push_back(names[index]);
-        }
-        what = narrator.formatPattern("{what}, made worse by {other}",
-                                      {{"what", what}, {"other", narrator.joinAsList(others)}});
-    }
     const bool isExtra = conclusion.column != ImpactMetric::Successes
         && table.seeds.front().back().valueOf(conclusion.column) > 0;
-    const auto sentence = narrator.formatPattern(
-        isExtra ? "Cause of the extra {metric}, in all {number} seeds: {what}."
-                : "Cause of the {metric}, in all {number} seeds: {what}.",
-        {{"metric",
-          narrator.formatPattern(
-              columnLabels.at(static_cast<std::size_t>(conclusion.column)).second)},
-         {"number", std::to_string(table.seeds.size())},
-         {"what", what}});
-    return table.hasResolvedRoles ? narrator.formatPattern(
-               "{what} Reruns hit the same nodes, whatever their roles.", {{"what", sentence}})
-                                  : sentence;
+    const auto metric =
+        narrator.formatPattern(columnLabels.at(static_cast<std::size_t>(conclusion.column)).second);
+    const EpisodeFormatter::Placeholders places{
+        {"metric",
+         isExtra ? narrator.formatPattern("extra {metric}", {{"metric", metric}}) : metric},
+        {"what",
+         conclusion.kind == Kind::Needed ? neededFaultsText(conclusion, names, narrator)
+             : names.size() == 1         ? names.front()
+                                         : narrator.formatPattern("the faults")},
+        {"number", std::to_string(conclusion.agreeing + 1)},
+        {"all", std::to_string(table.seeds.size())}};
+    if (conclusion.kind == Kind::Needed) {
+        return narrator.formatPattern(
+            "Reruns: no {metric} without {what} ({number} of {all} seeds).", places);
+    }
+    // The reruns do not check invariants.
+    if (incident.worst == WorstImpact::None || incident.worst == WorstImpact::Violation) {
+        return {};
+    }
+    return narrator.formatPattern(
+        conclusion.kind == Kind::NoWorse
+            ? "Reruns: no better without {what} ({number} of {all} seeds)."
+            : conclusion.kind == Kind::Chance
+            ? "Reruns: only {number} of {all} seeds link the {metric} to {what}."
+            : "Reruns: all {all} seeds link the {metric} to {what}, but single out none.",
+        places);
 }
 
 } // namespace
@@ -215,6 +218,9 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
             row.cells.push_back(
                 metricText(table.seeds.front()[i], column, about, vocabulary).second);
         }
+    }
+    if (table.hasResolvedRoles) {
+        text.note = narrator.formatPattern("Reruns hit the same nodes, whatever their roles.");
     }
     text.conclusion = table.state == State::Measuring
         ? narrator.formatPattern("Trying other seeds…")

@@ -67,6 +67,37 @@ struct LingeringImpact
     friend bool operator==(const LingeringImpact&, const LingeringImpact&) = default;
 };
 
+/// The stalls of an incident that have one reason.
+struct IncidentStall
+{
+    /// All intervals merged, from the first start to the last end. Has only harmed requests.
+    analysis::stalls::Stall stall{};
+    Duration length{}; ///< the sum of the intervals
+    std::size_t intervals = 0;
+    std::optional<std::size_t> endedBy{}; ///< an index into Incident::lines
+    /// True if all requests succeeded although the node that they had tried was still unreachable.
+    bool haveClientsMovedOn = false;
+    /// How long after the stall's end a client began its last attempt; zero unless that delay alone
+    /// made the request slow.
+    Duration retryDelay{};
+    EventId example{}; ///< the Request event of the request that was harmed most
+    friend bool operator==(const IncidentStall&, const IncidentStall&) = default;
+};
+
+/// Whom an incident has harmed, if it has spared others.
+struct AffectedClients
+{
+    enum class Kind : std::uint8_t {
+        Unspecified,
+        Some, ///< there was no outage, and other requests succeeded in time
+        Writes, ///< writes had an outage, and no read was harmed
+        Region, ///< only the clients of one region had errors, and they had no success meanwhile
+    };
+    Kind kind = Kind::Unspecified;
+    std::string region{};
+    friend bool operator==(const AffectedClients&, const AffectedClients&) = default;
+};
+
 struct Incident
 {
     EventId event{}; ///< the first step; identifies the incident while the run grows
@@ -91,6 +122,10 @@ struct Incident
     Duration median{}; ///< the median latency of the successful requests
     Duration baselineLatency{}; ///< zero if unknown
     std::optional<LingeringImpact> aftermath{};
+    std::vector<IncidentStall> stalls{}; ///< the most harmful first
+    /// True if the stalls explain most of the harm, and no data was lost or stale.
+    bool isLedByStall = false;
+    AffectedClients affected{};
 
     std::vector<IncidentEvent> lines{}; ///< sorted by time; node states come last
     std::vector<SuspectedFault> suspects{}; ///< the faults that begin before `range` ends
@@ -99,6 +134,8 @@ struct Incident
 
     /// Returns the largest cause of the worst impact that has an example request, or nullptr.
     [[nodiscard]] const CauseShare* mainCause() const;
+    /// Returns the Request event of a request that shows the main stall or cause; may be unset.
+    [[nodiscard]] EventId exampleRequest() const;
     friend bool operator==(const Incident&, const Incident&) = default;
 };
 

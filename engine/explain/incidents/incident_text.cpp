@@ -6,10 +6,10 @@
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/explain/episodes/lost_writes.h"
 #include "engine/explain/incidents/intervals.h"
+#include "engine/explain/incidents/mechanism_text.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>
-#include <set>
 
 namespace lightcone::explain::incidents {
 
@@ -22,13 +22,6 @@ using episodes::EpisodeFormatter;
 using episodes::EpisodeType;
 
 using Visibility = IncidentText::Row::Visibility;
-
-constexpr std::size_t shownCauses = 3;
-
-bool isLeaderChange(const IncidentEvent& line)
-{
-    return line.episode.is(EpisodeType::Elected, EpisodeType::Failover, EpisodeType::Rival);
-}
 
 class IncidentFormatter
 {
@@ -62,51 +55,96 @@ public:
             sentences.push_back(isFaultless ? successes() : "");
             std::erase(sentences, "");
         }
-        text.headline = sentences.front();
-        for (const auto& each : std::span(sentences).subspan(1)) {
-            text.summary.push_back(m_formatter.asSentence(each));
-        }
-        const auto from = timeText(m_incident.worstFrom);
-        const auto to = timeText(m_incident.worstTo);
-        text.when =
-            from == to ? from : formatPattern("{from} to {to}", {{"from", from}, {"to", to}});
         for (const auto& line : m_incident.lines) {
             auto& row = text.lines.emplace_back(rowOf(line));
             row.time = line.kind == IncidentEvent::Kind::State ? "" : timeText(line.at);
         }
-        setVisibility(text.lines, to);
-        const auto folded =
-            std::ranges::count(text.lines, Visibility::Folded, &IncidentText::Row::visibility);
-        text.more = counted(static_cast<std::uint64_t>(folded), "1 more", "{number} more");
-        text.causes = textOf(m_incident.breakdown, m_about, m_vocabulary, shownCauses);
+        const auto mechanism =
+            mechanismTextOf(m_incident, text.lines, m_about, m_vocabulary, timeText);
+        if (m_incident.isLedByStall) {
+            sentences.insert(sentences.begin(), mechanism.headline);
+        }
+        text.headline = sentences.front();
+        text.summary = mechanism.why;
+        for (const auto& each : std::span(sentences).subspan(1)) {
+            text.summary.push_back(m_formatter.asSentence(each));
+        }
+        std::ranges::copy(affectedText(text.lines), std::back_inserter(text.summary));
+        std::ranges::copy(mechanism.ending, std::back_inserter(text.summary));
+        text.whyCount = mechanism.why.size();
+        text.endingCount = mechanism.ending.size();
+        text.example = m_incident.exampleRequest();
+        const auto* stall = m_incident.isLedByStall ? &m_incident.stalls.front().stall : nullptr;
+        const auto from = timeText(stall != nullptr ? stall->from : m_incident.worstFrom);
+        const auto to = timeText(stall != nullptr ? stall->to : m_incident.worstTo);
+        text.when =
+            from == to ? from : formatPattern("{from} to {to}", {{"from", from}, {"to", to}});
+        setVisibility(text.lines, to, mechanism.namesCause);
         return text;
     }
 
 private:
-    /// Faults, violations and changes of the leader are always shown. Of the other reactions, the
-    /// first of each kind is shown if it says more than that a node follows the leader again.
-    void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd) const
+    /// The events are folded. Violations stay visible, and so do the faults and changes of the load
+    /// if no sentence names a cause.
+    void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd,
+                       bool namesCause) const
     {
         using Kind = IncidentEvent::Kind;
-        const auto& lines = m_incident.lines;
-        std::set<std::string> shownKinds;
-        for (std::size_t i = 0; i < lines.size(); ++i) {
-            const auto& line = lines[i];
-            const auto& episode = line.episode;
-            const auto later = std::span(lines).subspan(i);
-            const bool isReaction = line.kind == Kind::Reaction || line.kind == Kind::State;
-            const bool isRoutine = line.kind == Kind::Reaction
-                && (episode.is(EpisodeType::CatchUp, EpisodeType::Divergence)
-                    || (episode.is(EpisodeType::StepDown)
-                        && std::ranges::any_of(later, isLeaderChange)));
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            const auto& line = m_incident.lines[i];
+            const bool isCause = line.kind <= Kind::LoadFall && !line.isRepetition;
             if (line.isImplied || (line.kind == Kind::Recovered && rows[i].time == headlineEnd)) {
                 rows[i].visibility = Visibility::Implied;
-            } else if (line.isRepetition || isRoutine
-                       || (isReaction && !isLeaderChange(line) && !isViolation(episode)
-                           && !shownKinds.insert(episode.name()).second)) {
+            } else if (!isViolation(line.episode) && !isRollbackLoss(line.episode)
+                       && (namesCause || !isCause)) {
                 rows[i].visibility = Visibility::Folded;
             }
         }
+    }
+
+    /// Says which requests were harmed, if not all were.
+    [[nodiscard]] std::vector<std::string>
+    affectedText(std::span<const IncidentText::Row> rows) const
+    {
+        using Kind = AffectedClients::Kind;
+        const auto& affected = m_incident.affected;
+        std::vector<std::string> sentences;
+        if (affected.kind == Kind::Writes) {
+            sentences.push_back(timed("No write succeeded for {time}, but reads went on.",
+                                      m_incident.impact.writeOutage));
+        } else if (affected.kind == Kind::Region) {
+            sentences.push_back(
+                formatPattern("The clients in {region} were not served, and no others had errors.",
+                              {{"region", affected.region}}));
+        }
+        for (const auto& group : m_incident.stalls) {
+            // The keys of one blocked transaction matter, but not those of a long series.
+            constexpr std::size_t maxKeys = 4;
+            if (!group.stall.keys.empty() && group.stall.keys.size() <= maxKeys) {
+                sentences.push_back(formatPattern(
+                    "Locked keys: {keys}.", {{"keys", m_formatter.joinAsList(group.stall.keys)}}));
+            }
+        }
+        for (std::size_t i = 0; i < rows.size() && m_incident.isLedByStall; ++i) {
+            const auto& line = m_incident.lines[i];
+            const auto& faults = m_incident.stalls.front().stall.cause.faults;
+            if (line.keys.served > 0 && !line.isRepetition
+                && std::ranges::find_first_of(line.episode.parts, faults)
+                    != line.episode.parts.end()) {
+                sentences.push_back(rows[i].details.back());
+            }
+        }
+        if (sentences.empty() && affected.kind == Kind::Some) {
+            sentences.push_back(formatPattern("Other requests succeeded in time."));
+        }
+        if (const auto& failures = m_incident.breakdown.failures; !failures.empty()
+            && failures.back().outcome == analysis::requests::Outcome::Failed
+            && failures.back().bottleneck.isDecision()) {
+            sentences.push_back(
+                formatPattern("Some failures were routine: {why}.",
+                              {{"why", causeClauseOf(failures.back(), m_about, m_vocabulary)}}));
+        }
+        return sentences;
     }
 
     [[nodiscard]] std::string formatPattern(std::string_view pattern,

@@ -3,6 +3,7 @@
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/incidents/cost_table.h"
 
+#include <algorithm>
 #include <functional>
 
 namespace lightcone::explain::incidents {
@@ -43,13 +44,29 @@ struct IncidentText
                 || (isUnfolded && visibility == Visibility::Folded);
         }
     };
-    std::string headline{}; ///< the worst impact, such as the length of the outage
+    /// What the protocol could not do, or else the worst impact: "No majority for 4.2 s".
+    std::string headline{};
     describe::Tone tone = describe::Tone::Bad;
-    std::vector<std::string> summary{}; ///< one sentence for each other metric
-    std::string when{}; ///< the time of the worst impact: "3.0 s to 9.6 s"
+    /// The card's sentences: first why it happened, then who was hurt, and then what ended it.
+    std::vector<std::string> summary{};
+    std::string when{}; ///< the time of the headline: "3.0 s to 9.6 s"
     std::vector<Row> lines{}; ///< one row for each of Incident::lines
-    std::string more{}; ///< "4 more"; empty if no line is folded
-    std::vector<CauseListText> causes{}; ///< of the waits, then of the failures; none is empty
+    std::size_t whyCount = 0; ///< the number of sentences before those about the impact
+    std::size_t endingCount = 0; ///< the number of sentences after those about the impact
+    EventId example{}; ///< see Incident::exampleRequest()
+
+    [[nodiscard]] std::span<const std::string> why() const
+    {
+        return std::span(summary).first(whyCount);
+    }
+    [[nodiscard]] std::span<const std::string> impact() const
+    {
+        return std::span(summary).subspan(whyCount, summary.size() - whyCount - endingCount);
+    }
+    [[nodiscard]] std::span<const std::string> ending() const
+    {
+        return std::span(summary).last(endingCount);
+    }
 };
 
 struct CostTableText
@@ -65,6 +82,14 @@ struct CostTableText
     std::string conclusion{};
     std::vector<std::string> columns{};
     std::vector<Row> rows{};
+    std::string note{}; ///< a limit of the reruns, shown with the table; may be empty
+
+    /// Returns false if there are no rows, or all have the same cells.
+    [[nodiscard]] bool isWorthShowing() const
+    {
+        return std::ranges::any_of(rows,
+                                   [&](const Row& row) { return row.cells != rows[0].cells; });
+    }
 };
 
 /// `timeText` replaces episodes::instantText(), for example by the time of day.
@@ -80,12 +105,16 @@ std::vector<CauseListText> textOf(const Breakdown&, const trace::RunInfo&,
 /// Returns a clause such as "the CPU of n3 was overloaded", or for a failure "timed out: …".
 std::string textOf(const CauseShare&, const trace::RunInfo&, const render::Vocabulary&);
 
+/// Like textOf(), but never names the outcome of a failure.
+std::string causeClauseOf(const CauseShare&, const trace::RunInfo&, const render::Vocabulary&);
+
 /// Returns the headline with its time, as one line.
 std::string titleOf(const IncidentText&);
 
 /// Returns the lines below the headline as plain text for a terminal. `table` may be nullptr.
+/// The events and the table are folded unless `isUnfolded` is true.
 std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table,
-                                      const trace::RunInfo&, bool isUnfolded);
+                                      bool isUnfolded);
 
 /// Return the names used in JSON, such as "staleReads", "loadRise", "tooLong" or "noneNeeded".
 std::string_view toText(ImpactMetric);

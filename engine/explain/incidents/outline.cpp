@@ -1,4 +1,5 @@
 #include "engine/explain/episodes/episode_collector.h"
+#include "engine/explain/incidents/affected_clients.h"
 #include "engine/explain/incidents/incident_events.h"
 #include "engine/explain/incidents/intervals.h"
 #include "engine/node/catalog.h"
@@ -148,9 +149,11 @@ private:
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
-        addFigures(incident);
+        const auto harmed = addFigures(incident);
         addEventsAndSuspects(incident, m_facts, m_episodeLog, *m_loads, next);
         addEnd(incident, interval);
+        addStalls(incident, harmed, m_facts, m_episodeLog);
+        incident.affected = affectedClientsOf(incident, harmed, m_facts);
         return incident;
     }
 
@@ -161,7 +164,7 @@ private:
         });
     }
 
-    void addFigures(Incident& incident) const
+    HarmedRequests addFigures(Incident& incident) const
     {
         const auto& range = incident.range;
         auto& impact = incident.impact;
@@ -180,12 +183,18 @@ private:
         if (!incident.hasClosedLoad) { // the clients of an open load are only a pool
             incident.breakdown.blocked.reset();
         }
-        addWorstImpact(incident, unusualErrorsOf(incident));
+        HarmedRequests harmed{unusualErrorsOf(incident), requestsInProgress(m_requests, range)};
+        std::erase_if(harmed.slow, [&](const Request* each) {
+            return each->latency(m_episodeLog.now) <= range.slowAfter
+                || !(each->isOpen() || each->outcome == Outcome::Succeeded);
+        });
+        addWorstImpact(incident, harmed);
         const auto* middle = middleOf(
             endedIn(range, [](const Request& each) { return each.outcome == Outcome::Succeeded; }),
             {});
         incident.median = middle != nullptr ? middle->latency() : Duration::zero();
         incident.baselineLatency = m_facts.baselineLatency();
+        return harmed;
     }
 
     /// Sets Incident::before and Incident::routineFailures, and returns the other errors. A failure
@@ -226,8 +235,10 @@ private:
     /// An outage comes before the errors, unless more requests failed outside the outages than
     /// were slow or failed in them. It comes before the slow requests, unless those that met no
     /// outage account for most of the waiting time.
-    void addWorstImpact(Incident& incident, const std::vector<const Request*>& errors) const
+    void addWorstImpact(Incident& incident, const HarmedRequests& harmed) const
     {
+        const auto& errors = harmed.errors;
+        const auto& slow = harmed.slow;
         const auto& range = incident.range;
         const auto& impact = incident.impact;
         const auto now = m_episodeLog.now;
@@ -255,11 +266,6 @@ private:
             return next != incident.outages.end()
                 && next->from <= each->submittedAt + each->latency(now);
         };
-        auto slow = requestsInProgress(m_requests, range);
-        std::erase_if(slow, [&](const Request* each) {
-            return each->latency(now) <= range.slowAfter
-                || !(each->isOpen() || each->outcome == Outcome::Succeeded);
-        });
         // A request that was already slow when the outage began would be slow without it.
         const auto isSlowedByOutage = [&](const Request* each) {
             const auto next = std::ranges::lower_bound(incident.outages, each->submittedAt, {},
@@ -418,6 +424,15 @@ const CauseShare* Incident::mainCause() const
     return nullptr;
 }
 
+EventId Incident::exampleRequest() const
+{
+    if (isLedByStall && stalls.front().example) {
+        return stalls.front().example;
+    }
+    const auto* cause = mainCause();
+    return cause != nullptr ? cause->examples.front().begin : EventId{};
+}
+
 std::optional<Episode> RunOutline::withoutReportedImpact(Episode episode) const
 {
     const auto isReported = [&](const Episode& part) {
@@ -458,12 +473,23 @@ RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::Epis
             outline.entries.emplace_back(episodeLog.episodes[i]);
         }
     }
+    // An election moves behind what happened during its campaigns.
+    for (auto i = std::ssize(outline.entries) - 1; i >= 0; --i) {
+        const auto entry = outline.entries.begin() + i;
+        const auto& episode = std::get<Episode>(*entry);
+        const auto isLater = [&](const RunOutline::Entry& each) {
+            return std::get<Episode>(each).listedAt() >= episode.listedAt();
+        };
+        if (episode.listedAt() > episode.from) {
+            std::rotate(entry, entry + 1, std::find_if(entry + 1, outline.entries.end(), isLater));
+        }
+    }
     for (auto& incident : incidents) {
         const auto later =
             std::ranges::find_if(outline.entries, [&](const RunOutline::Entry& each) {
                 const auto* episode = std::get_if<Episode>(&each);
                 return episode != nullptr && episode->kind != episodes::EpisodeKind::Start
-                    && episode->from >= incident.begins;
+                    && episode->listedAt() >= incident.begins;
             });
         outline.entries.emplace(later, std::move(incident));
     }

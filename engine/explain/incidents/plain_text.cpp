@@ -24,14 +24,12 @@ void addTable(std::vector<std::string>& lines, const CostTableText& table)
                                 std::max<std::size_t>(table.columns[i].size(), 7));
         }
     };
-    if (!table.rows.empty()) {
-        add("", table.columns);
-    }
+    add("", table.columns);
     for (const auto& row : table.rows) {
         add(row.label, row.cells);
     }
-    if (!table.conclusion.empty()) {
-        lines.push_back(table.conclusion);
+    if (!table.note.empty()) {
+        lines.push_back(table.note);
     }
 }
 
@@ -43,11 +41,16 @@ std::string titleOf(const IncidentText& text)
 }
 
 std::vector<std::string> plainLinesOf(const IncidentText& text, const CostTableText* table,
-                                      const trace::RunInfo& about, bool isUnfolded)
+                                      bool isUnfolded)
 {
     std::vector<std::string> lines;
-    if (!text.summary.empty()) {
-        lines.push_back(fmt::to_string(fmt::join(text.summary, " ")));
+    for (const auto sentences : {text.why(), text.impact(), text.ending()}) {
+        if (!sentences.empty()) {
+            lines.push_back(fmt::to_string(fmt::join(sentences, " ")));
+        }
+    }
+    if (table != nullptr && !table->conclusion.empty()) {
+        lines.push_back(table->conclusion);
     }
     for (const auto& row : text.lines) {
         if (row.isVisible(isUnfolded)) {
@@ -57,20 +60,7 @@ std::vector<std::string> plainLinesOf(const IncidentText& text, const CostTableT
             }
         }
     }
-    if (!isUnfolded && !text.more.empty()) {
-        lines.push_back(fmt::format("{:9}{} (--all)", "", text.more));
-    }
-    for (const auto& list : text.causes) {
-        lines.push_back(list.heading + ":");
-        for (const auto& row : list.rows) {
-            lines.push_back(fmt::format("{:>7}  {}", row.value, row.text));
-            if (!row.examples.empty()) {
-                lines.back() += fmt::format(
-                    " ({})", analysis::requests::nameOf(row.examples.front().id, about));
-            }
-        }
-    }
-    if (table != nullptr) {
+    if (isUnfolded && table != nullptr && table->isWorthShowing()) {
         addTable(lines, *table);
     }
     return lines;

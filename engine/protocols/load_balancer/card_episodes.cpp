@@ -130,13 +130,13 @@ void describeEpisodes(node::Pictures& pictures)
           {"endedBy", "unhealthy|ejected|drained"},
           {"label", "waits for a backend"},
           {"title", "Requests waited for {peers} for {duration}"},
-          {"rule", "A balancer uses a backend until it detects a failure"}}},
+          {"rule", "{node} still sent requests to {peers}"}}},
         {"balancerWait",
          "",
          {{"wait", "balancer"},
           {"label", "waits for a balancer"},
           {"title", "Requests waited for {peers} for {duration}"},
-          {"rule", "An agent waits for its balancer until the attempt times out"}}},
+          {"rule", "{node} still sent requests to {peers}"}}},
     };
 }
 

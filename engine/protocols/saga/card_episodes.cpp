@@ -122,7 +122,7 @@ void describeEpisodes(node::Pictures& pictures)
          {{"wait", "step|handOn|timeOut"},
           {"label", "step waits"},
           {"title", "Sagas waited for the step of {peers} for {duration}"},
-          {"rule", "A saga retries a step until it succeeds, or before the pivot gives up"}}},
+          {"rule", "A saga needs each step, and after its pivot can only retry"}}},
     };
 }
 

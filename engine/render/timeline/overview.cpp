@@ -261,8 +261,9 @@ Drawing drawOverview(const OverviewIndex& index, const TimeScale& scale,
 
     // Faults take more rows only from what seven lanes do not need.
     const auto lanes = static_cast<double>(std::min<std::size_t>(about.members.size(), 7));
-    const double rows = std::clamp((bottom - overviewTop - 20 * lanes) / 22, 1.0, 4.0);
-    const double top = drawFaultRows(frame, overviewTop, static_cast<std::size_t>(rows));
+    const double faultsTop = hasAnswers ? drawStallRow(frame, overviewTop) : overviewTop;
+    const double rows = std::clamp((bottom - faultsTop - 20 * lanes) / 22, 1.0, 4.0);
+    const double top = drawFaultRows(frame, faultsTop, static_cast<std::size_t>(rows));
     drawOverviewLanes(frame, top + 2, bottom);
     if (hasAnswers) {
         drawResponseStrip(frame, strip);
@@ -289,7 +290,7 @@ Drawing drawLanesOnly(const OverviewIndex& index, const TimeScale& scale,
                         measure, options.now};
     drawGrid(frame.drawing, scale);
     drawRuler(frame.drawing, scale, frame.about, options.vocabulary, measure);
-    drawOverviewLanes(frame, overviewTop, scale.height);
+    drawOverviewLanes(frame, drawStallRow(frame, overviewTop), scale.height);
     if (options.matches != nullptr) {
         drawOverviewMatches(frame, *options.matches);
     }

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-/// The overview shows a run without its messages: a bar for each fault, bands for the nodes' roles
-/// and states, and a strip of responses with the outages.
+/// The overview shows a run without its messages: a bar for each stall and fault, bands for the
+/// nodes' roles and states, and a strip of responses with the outages.
 namespace lightcone::render {
 
 /// An interval in which clients sent requests and none succeeded. The caller takes it from the
@@ -43,6 +43,7 @@ struct OverviewOptions
     // From the episode log, like the outages.
     std::vector<LabelledSpan> faults{};
     std::vector<LabelledSpan> states{};
+    std::vector<LabelledSpan> stalls{}; ///< in order of time, without overlaps and without nodes
     std::vector<Instant> slow{}; ///< the instants of slow responses
     std::vector<Instant> stale{};
 };

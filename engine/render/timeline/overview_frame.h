@@ -76,6 +76,9 @@ struct OverviewFrame
                       const HitTarget& = {});
 };
 
+/// Draws the row of stalls if the run has any, and returns the y coordinate below it.
+double drawStallRow(OverviewFrame&, double top);
+
 void drawOverviewLanes(OverviewFrame&, double top, double bottom);
 
 /// Returns the visible intervals with an outage, errors, or slow or stale responses.

@@ -246,19 +246,47 @@ private:
             [&](double x) { return labelAt(x, text, color, target); });
     }
 
-    /// Columns with trouble that lie close together, the longest stretch first.
+    /// Returns the first and the last of the troubled responses in [from, to); nullopt if there are
+    /// none.
+    [[nodiscard]] std::optional<std::pair<Instant, Instant>> troubleBetween(Instant from,
+                                                                            Instant to) const
+    {
+        std::optional<std::pair<Instant, Instant>> found;
+        for (const auto& kind : m_kinds) {
+            const auto first = std::ranges::lower_bound(*kind.instants, from);
+            const auto end = std::lower_bound(first, kind.instants->end(), to);
+            if (first != end && !kind.isRoutine) {
+                found = {std::min(*first, found ? found->first : *first),
+                         std::max(*std::prev(end), found ? found->second : *first)};
+            }
+        }
+        return found;
+    }
+
+    /// Returns the series of troubled responses that reach into the picture, the longest first. A
+    /// series has no long pause, and is counted as a whole, so its counts do not depend on the
+    /// zoom.
     [[nodiscard]] std::vector<TimeColumn> troubledIntervals() const
     {
-        constexpr double near = 70;
+        constexpr Duration pause = std::chrono::seconds(2); // as between two incidents
         std::vector<TimeColumn> intervals;
         for (const auto& column : m_columns) {
-            if (troubleIn(column).first.empty()) {
+            const auto trouble = troubleBetween(column.from, column.to);
+            if (!trouble) {
                 continue;
             }
-            if (intervals.empty() || column.left > intervals.back().right + near) {
-                intervals.push_back(column);
+            if (intervals.empty() || trouble->first >= intervals.back().to) {
+                auto& from = intervals.emplace_back(column).from = trouble->first;
+                while (const auto earlier = troubleBetween(from - pause, from)) {
+                    from = earlier->first;
+                }
+                intervals.back().to = from;
             }
-            intervals.back().to = column.to;
+            auto& to = intervals.back().to;
+            to = std::max(to, trouble->second + Duration(1));
+            while (const auto later = troubleBetween(to, to + pause)) {
+                to = later->second + Duration(1);
+            }
             intervals.back().right = column.right;
         }
         std::ranges::stable_sort(intervals, {},
@@ -283,8 +311,8 @@ private:
         }
         // The words of a gap may have taken the middle.
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
-        constexpr double furthest = 70;
-        for (int away = 0; middle + away - width / 2 < interval.right + furthest; away += 4) {
+        // The label must still touch its interval, or it would seem to count another one.
+        for (int away = 0; middle + away - width / 2 < interval.right; away += 4) {
             if (labelAt(middle - width / 2 + away, text, color, subject)
                 || labelAt(middle - width / 2 - away, text, color, subject)) {
                 return;

@@ -49,11 +49,15 @@ EventId eventBefore(const MeasuredRun& run)
     return trace::eventAt(*run.trace, run.from - Duration(1));
 }
 
-/// Nothing if no request has been decided.
+/// Returns nullopt if no request has been decided. Leaves out the requests of the start-up.
 std::optional<analysis::metrics::RunTotals> requestsOf(const MeasuredRun& run)
 {
-    auto totals = analysis::metrics::requestTotalsOf(analysis::requests::RequestModel(*run.trace),
-                                                     eventBefore(run), run.from, run.runner.now());
+    const analysis::requests::RequestModel model(*run.trace);
+    const auto startedUp = model.endOfStartUpRequests();
+    const bool hasLaterRequests = !model.ended().empty() && model.ended().back().ended > startedUp;
+    const auto from = hasLaterRequests ? std::max(run.from, startedUp + Duration(1)) : run.from;
+    auto totals = analysis::metrics::requestTotalsOf(
+        model, trace::eventAt(*run.trace, from - Duration(1)), from, run.runner.now());
     return totals.decided() > 0 && totals.time > Duration::zero() ? std::optional(std::move(totals))
                                                                   : std::nullopt;
 }

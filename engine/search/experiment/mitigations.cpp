@@ -32,10 +32,10 @@ constexpr std::size_t firstFreshSeed = screeningSeeds + 1;
 /// and a safety problem is worse than both.
 double weightOf(ScoredMetric metric)
 {
-    return isSafetyMetric(metric)        ? 16
-        : metric == ScoredMetric::Errors ? 4
-        : metric == ScoredMetric::Outage ? 2
-                                         : 1;
+    return isSafetyMetric(metric)                                               ? 16
+        : metric == ScoredMetric::Errors                                        ? 4
+        : metric == ScoredMetric::Outage || metric == ScoredMetric::WriteOutage ? 2
+                                                                                : 1;
 }
 
 /// Returns the range that a rerun must cover to show the incident.
@@ -120,6 +120,7 @@ public:
         sampleUpTo(firstFreshSeed, 0.45);
         keepGaining(0);
         rejectDrawbacks();
+        dropNeedlesslyLarge();
         keepBest(maxFinalists, maxFinalistsWeakening, 1);
         grown(result());
         measureCosts(0.5);
@@ -392,22 +393,32 @@ private:
         return std::ranges::min(byVictim) < 0;
     }
 
-    /// Of the values of a setting that remove all of the harm, the nearest one is enough.
+    /// Of the values of a setting that help equally in every seed so far, the nearest one is
+    /// enough. With one seed, only a value that removes all of the harm is known to be as good.
     void dropNeedlesslyLarge()
     {
-        std::vector<Mitigation> sufficient;
+        const auto helpsAsMuch = [&](const MitigationCandidate& smaller,
+                                     const MitigationCandidate& larger) {
+            const auto target = larger.mitigation.target;
+            const bool isKnown = smaller.samples.size() > 1
+                || (smaller.mitigation.target == target
+                    && smaller.mitigation.scores.valueOf(target) == 0);
+            return isKnown && isSmallerChange(smaller.mitigation, larger.mitigation)
+                && drawbackOf(smaller) == Mitigation::Drawback::None
+                && std::ranges::equal(gainsOf(smaller, 0, target), gainsOf(larger, 0, target),
+                                      std::greater_equal());
+        };
+        std::vector<bool> isNeedless;
         for (const auto& trial : m_candidates) {
-            if (trial.mitigation.scores.valueOf(trial.mitigation.target) == 0
-                && drawbackOf(trial) == Mitigation::Drawback::None) {
-                sufficient.push_back(trial.mitigation);
+            isNeedless.push_back(std::ranges::any_of(
+                m_candidates, [&](const auto& each) { return helpsAsMuch(each, trial); }));
+        }
+        auto all = std::exchange(m_candidates, {});
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            if (!isNeedless[i]) {
+                m_candidates.push_back(std::move(all[i]));
             }
         }
-        std::erase_if(m_candidates, [&](const MitigationCandidate& trial) {
-            return std::ranges::any_of(sufficient, [&](const Mitigation& each) {
-                return each.target == trial.mitigation.target
-                    && isSmallerChange(each, trial.mitigation);
-            });
-        });
     }
 
     /// Returns the metric with the largest gain in the seeds from `first` on. The user's own run
@@ -415,8 +426,14 @@ private:
     [[nodiscard]] std::optional<ScoredMetric> targetOf(const MitigationCandidate& trial,
                                                        std::size_t first) const
     {
+        // While writes are blocked, chance decides whether reads have a gap too.
+        const auto& unchanged = m_baseline.mitigation.scores.impact;
+        const bool areWritesBlocked = unchanged.writeOutage > unchanged.tally.outage;
         std::optional<ScoredMetric> target;
         for (const auto metric : allScoredMetrics) {
+            if (metric == ScoredMetric::Outage && areWritesBlocked) {
+                continue;
+            }
             const auto gains = gainsOf(trial, first, metric);
             if (sum(gains) > 0 && !onlyShiftsImpact(gains)
                 && (first == 0 ? gains.front() > 0 : metric == trial.mitigation.target)

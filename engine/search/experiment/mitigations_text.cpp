@@ -10,6 +10,7 @@ std::string scoreLabel(ScoredMetric metric, const TextTranslator& say)
                             say("stale reads"),
                             say("errors"),
                             say("outage"),
+                            say("write outage"),
                             say("slow requests"),
                             say("p99 latency")};
     return labels.at(static_cast<std::size_t>(metric));

@@ -17,6 +17,7 @@ std::int64_t RunScores::valueOf(ScoredMetric metric) const
         impact.valueOf(ImpactMetric::StaleReads),
         impact.valueOf(ImpactMetric::Errors),
         impact.valueOf(ImpactMetric::Outage),
+        impact.writeOutage.count(),
         impact.valueOf(ImpactMetric::Slow) + impact.valueOf(ImpactMetric::Waiting),
         p99.count()};
     return values.at(static_cast<std::size_t>(metric));
@@ -29,9 +30,10 @@ RunScores scoresOf(const trace::Trace& events, std::size_t violations,
     const analysis::requests::RequestModel model(events);
     std::vector<Duration> latencies;
     const auto observe = [&](const analysis::requests::Request& request) {
-        if (request.submittedAt >= range.from && request.submittedAt <= range.to) {
-            // A refusal or a timeout serves nobody, so giving up sooner must not lower the p99.
-            latencies.push_back((request.isDone() ? request.ended : end) - request.submittedAt);
+        // A refusal or a timeout serves nobody. It counts as an error, and has no latency.
+        if (request.submittedAt >= range.from && request.submittedAt <= range.to
+            && (request.isDone() || request.isOpen())) {
+            latencies.push_back(request.latency(end));
         }
         if (request.outcome == analysis::requests::Outcome::Succeeded) {
             scores.firstSuccess = std::min(scores.firstSuccess, request.ended);

@@ -13,17 +13,19 @@ enum class ScoredMetric : std::uint8_t {
     StaleReads,
     Errors,
     Outage,
+    WriteOutage, ///< the time in which no write succeeded, although reads went on
     Slow, ///< requests that were slow, or are slow and still pending
-    P99, ///< over the requests that were submitted in the range, whatever their outcome
+    P99, ///< over the requests of the range that got a result or are still pending
 };
 inline constexpr std::array allScoredMetrics{ScoredMetric::Violations, ScoredMetric::LostWrites,
                                              ScoredMetric::StaleReads, ScoredMetric::Errors,
-                                             ScoredMetric::Outage,     ScoredMetric::Slow,
-                                             ScoredMetric::P99};
+                                             ScoredMetric::Outage,     ScoredMetric::WriteOutage,
+                                             ScoredMetric::Slow,       ScoredMetric::P99};
 
 constexpr bool isTimeMetric(ScoredMetric metric)
 {
-    return metric == ScoredMetric::Outage || metric == ScoredMetric::P99;
+    return metric == ScoredMetric::Outage || metric == ScoredMetric::WriteOutage
+        || metric == ScoredMetric::P99;
 }
 
 constexpr bool isSafetyMetric(ScoredMetric metric)

@@ -51,6 +51,7 @@ public:
         } else if (groups.size() == 1) {
             m_summary.result = verdictOf(groups.front());
             addWeakeningToResult(groups.front());
+            addIncidence();
         } else {
             writeWorkloads();
         }
@@ -145,6 +146,37 @@ private:
     [[nodiscard]] std::string boundedMeasure() const
     {
         return m_translate("{a} {b}", {measure(), boundText(m_experiment, m_translate)});
+    }
+
+    /// A median of zero hides how often the metric occurs, and how large it is then.
+    void addIncidence()
+    {
+        std::vector<std::string> clauses;
+        bool isMostlyZero = false;
+        for (const auto index : measuredCases()) {
+            const auto& own = m_cases[index];
+            std::vector<double> values;
+            for (const auto run : std::span(own.ranked).last(own.aboveZero)) {
+                values.push_back(m_results.samples[run].value);
+            }
+            isMostlyZero = isMostlyZero || (own.median == 0 && !values.empty());
+            clauses.push_back(values.empty()
+                                  ? m_translate("in no run with {a}", {name(index)})
+                                  : m_translate("in {a} of {b} runs with {c}, with a median of {d}",
+                                                {withThousandsSeparators(values.size()),
+                                                 withThousandsSeparators(own.ranked.size()),
+                                                 name(index), figure(medianOf(values))}));
+        }
+        if (!isMostlyZero || m_experiment.measure.name == "ever") {
+            return;
+        }
+        const auto text = m_translate("The metric is above zero {a}.", {joined(clauses)});
+        // A mean already reflects the rare runs, and many cases would make the result too long.
+        if (m_experiment.takesMean() || clauses.size() > 3) {
+            addRemark(text);
+        } else {
+            m_summary.result = m_translate("{a} {b}", {m_summary.result, text});
+        }
     }
 
     void addCasesWithinBound()

@@ -204,8 +204,8 @@ private:
     {
         const auto text = formatEpisode(episode, m_about, m_page.translations.pictures);
         const auto focus = explain::episodes::focusOf(episode, *m_session.branch().trace);
-        addHeadline(episode.from, text.title, text.tone, focus.event ? focus.event : episode.event,
-                    text.lines);
+        addHeadline(episode.listedAt(), text.title, text.tone,
+                    focus.event ? focus.event : episode.event, text.lines);
     }
 
     void add(const explain::incidents::Incident& incident)
@@ -219,25 +219,21 @@ private:
                                     fmt::format("show {}", incident.lines[i].event.value)});
             }
         }
-        for (const auto& list : text.causes) {
-            m_blocks.push_back({"note", list.heading});
-            for (const auto& row : list.rows) {
-                m_blocks.push_back(
-                    {"episode step", row.value + "  " + row.text,
-                     row.examples.empty()
-                         ? ""
-                         : fmt::format("show {}", row.examples.front().begin.value)});
-            }
+        if (text.example) {
+            m_blocks.push_back({"episode step", words.translate("Show an affected request"),
+                                fmt::format("show {}", text.example.value)});
         }
         if (!m_page.costs || &incident != m_page.newestIncident()) {
             return;
         }
         const auto table = textOf(incident, m_page.costs->table(), m_about, words);
-        auto cells = table.rows.empty() ? "" : fmt::format("|{}", fmt::join(table.columns, "|"));
-        for (const auto& row : table.rows) {
-            cells += fmt::format("\n{}|{}", row.label, fmt::join(row.cells, "|"));
+        if (table.isWorthShowing()) {
+            auto cells = fmt::format("|{}", fmt::join(table.columns, "|"));
+            for (const auto& row : table.rows) {
+                cells += fmt::format("\n{}|{}", row.label, fmt::join(row.cells, "|"));
+            }
+            m_blocks.push_back({"costs", std::move(cells)});
         }
-        m_blocks.push_back({"costs", std::move(cells)});
         m_blocks.push_back({"note", table.conclusion});
     }
 

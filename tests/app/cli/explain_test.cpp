@@ -19,16 +19,16 @@ protected:
 
 TEST_F(ExplainTest, TellsTheEpisodesOfAScenarioAndOfItsRecording)
 {
-    const auto reported = cli("explain " + at("crash.scenario"));
+    const auto reported = cli("explain --all " + at("crash.scenario"));
     EXPECT_EQ(reported.status, 0) << reported.err;
     EXPECT_THAT(reported.out,
-                testing::ContainsRegex(
-                    "1.0 s  Outage of [0-9]+ ms .*1.0 s  You crashed n., not repaired\n.*"
-                    "n. took over in term 2.*without the crash +0 "));
+                testing::ContainsRegex("1.0 s  No working leader for [0-9]+ ms .*Outage of [0-9]+ "
+                                       "ms.*1.0 s  You crashed n., not repaired\n.*"
+                                       "n. took over in term 2.*without the crash +0 "));
     EXPECT_THAT(reported.out,
                 testing::ContainsRegex("At the end, at 3.0 s: n. leads. Clients are served."));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
-    EXPECT_EQ(cli("explain " + at("a.lightcone")).out, reported.out);
+    EXPECT_EQ(cli("explain --all " + at("a.lightcone")).out, reported.out);
 }
 
 TEST_F(ExplainTest, TellsOneRequestOfAScenarioAndOfItsRecording)
@@ -88,18 +88,19 @@ TEST_F(ExplainTest, TheFiguresOfAnIncidentAreThoseOfStatsForItsRange)
     EXPECT_EQ(incident.at("table").at("rows").at(0).at("figures"), figures);
     EXPECT_EQ(incident.at("table").at("rows").as_array().size(), 5U);
 
-    const auto brief = cli("explain --no-reruns " + at("two.scenario")).out;
+    const auto brief = cli("explain --no-reruns --all " + at("two.scenario")).out;
     EXPECT_THAT(brief,
                 testing::AllOf(testing::HasSubstr("You isolated r1, for 1.2 s"),
                                testing::Not(testing::HasSubstr("this run")),
-                               testing::Not(testing::HasSubstr("healed"))));
+                               testing::Not(testing::HasSubstr("healed all"))));
 }
 
-TEST_F(ExplainTest, FoldsRoutineReactionsUnlessAllAreRequested)
+TEST_F(ExplainTest, FoldsTheEventsUnlessAllAreRequested)
 {
     put("back.scenario", "cluster raft\nload rate=20/s\nat 1s crash leader for 1s\nrun 3s\n");
     EXPECT_THAT(cli("explain --no-reruns " + at("back.scenario")).out,
-                testing::AllOf(testing::HasSubstr(" more (--all)"),
+                testing::AllOf(testing::HasSubstr("n3 had gone down"),
+                               testing::Not(testing::HasSubstr("You crashed")),
                                testing::Not(testing::HasSubstr("caught up"))));
     EXPECT_THAT(cli("explain --no-reruns --all " + at("back.scenario")).out,
                 testing::HasSubstr("caught up"));
@@ -130,7 +131,7 @@ TEST_F(ExplainTest, SaysOnlyWhatActedMeanwhileIfNoCauseIsKnown)
     EXPECT_THAT(
         cli("explain " + at("history.edn")).out,
         testing::AllOf(testing::ContainsRegex("Longest wait: 3.21 s.*n1 is paused, for 3.1 s"),
-                       testing::Not(testing::HasSubstr("Why requests")),
+                       testing::Not(testing::HasSubstr("Main cause")),
                        testing::Not(testing::HasSubstr("without"))));
 }
 

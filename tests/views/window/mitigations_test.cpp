@@ -90,7 +90,7 @@ TEST_F(WhatWouldHaveHelped, IsWhatF4AsksOfASelectedIncident)
 
 TEST_F(WhatWouldHaveHelped, TheLinesOfItsIncidentFollowTheTheme)
 {
-    const auto* lines = button("remedies")->parent()->findChild<QLabel*>("incidentLines");
+    const auto* lines = button("remedies")->parent()->findChild<QLabel*>("incidentLinks");
     window().actions()["lookDark"]->trigger();
     const auto dark = lines->text();
     window().actions()["lookLight"]->trigger();

@@ -128,12 +128,11 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
 {
     QLabel* link = nullptr;
     ASSERT_TRUE(waitUntil([&] {
-        const auto all = window().findChildren<QLabel*>("incidentCauses");
+        const auto all = window().findChildren<QLabel*>("incidentLinks");
         const auto shown = std::ranges::find_if(all, &QWidget::isVisible);
         return (link = shown != all.end() ? *shown : nullptr) != nullptr;
     }));
-    EXPECT_THAT(click(*link, {20, link->fontMetrics().height() * 7 / 4}),
-                HasSubstr("You crashed hotels"));
+    EXPECT_THAT(click(*link, {20, link->height() / 2}), HasSubstr("You crashed hotels"));
 
     auto& canvas = the<panels::timeline::Canvas>();
     const auto clickTheCanvas = [&] {

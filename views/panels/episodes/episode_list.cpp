@@ -60,7 +60,7 @@ void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& 
         auto [title, lines, tone] =
             explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
         return row.setContent({std::move(title), tone, std::move(lines)},
-                              timeOfRow(trace, episode->from));
+                              timeOfRow(trace, episode->listedAt()));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
     const auto text =

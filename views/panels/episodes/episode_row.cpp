@@ -74,9 +74,10 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     , m_title(new QLabel(this))
     , m_time(new QLabel(this))
     , m_lines(new QLabel(this))
+    , m_reruns(new QLabel(this))
+    , m_links(new QLabel(this))
     , m_steps(new QLabel(this))
     , m_costs(new QLabel(this))
-    , m_causes(new QLabel(this))
     , m_mitigations(new QPushButton(tr("What would have helped?"), this))
     , m_messages(new QToolButton(this))
     , m_whatIf(new QToolButton(this))
@@ -89,16 +90,17 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     m_lines->setProperty("kind", "muted");
     m_steps->setObjectName(QStringLiteral("incidentLines"));
     m_costs->setObjectName(QStringLiteral("costTable"));
-    m_causes->setObjectName(QStringLiteral("incidentCauses"));
+    m_links->setObjectName(QStringLiteral("incidentLinks"));
+    m_reruns->setProperty("kind", "muted");
     m_mitigations->setObjectName(QStringLiteral("remedies"));
     m_mitigations->hide();
     connect(&theme, &common::theme::Theme::changed, this, [this] { // the colours stand in the HTML
+        showSentences();
         showSteps();
-        setCostTable(m_table);
     });
     connect(m_mitigations, &QPushButton::clicked, this, &EpisodeRow::mitigationsRequested);
     m_costs->setProperty("kind", "costs");
-    for (auto* label : {m_title, m_lines, m_steps, m_costs, m_causes}) {
+    for (auto* label : {m_title, m_lines, m_reruns, m_links, m_steps, m_costs}) {
         label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
         label->setTextInteractionFlags(Qt::NoTextInteraction);
         label->setVisible(label == m_title);
@@ -128,14 +130,15 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_title, 0, 0);
     grid->addWidget(m_time, 0, 1, Qt::AlignTop | Qt::AlignRight);
     grid->addWidget(m_lines, 1, 0, 1, 2);
-    grid->addWidget(m_steps, 2, 0, 1, 2);
-    grid->addWidget(m_causes, 3, 0, 1, 2);
-    grid->addWidget(m_costs, 4, 0, 1, 2);
-    grid->addWidget(m_mitigations, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
-    grid->addWidget(m_request, 5, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_messages, 6, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_whatIf, 7, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_copy, 8, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_reruns, 2, 0, 1, 2);
+    grid->addWidget(m_links, 3, 0, 1, 2);
+    grid->addWidget(m_steps, 4, 0, 1, 2);
+    grid->addWidget(m_costs, 5, 0, 1, 2);
+    grid->addWidget(m_mitigations, 6, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
+    grid->addWidget(m_request, 6, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_messages, 7, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_whatIf, 8, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_copy, 9, 0, 1, 2, Qt::AlignLeft);
     connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyRequested);
     connect(m_request, &QToolButton::clicked, this, &EpisodeRow::openRequestClicked);
     connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesRequested);
@@ -176,14 +179,35 @@ void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const 
     }
     m_title->setText(withNonBreakingDurations(q(text.headline)));
     m_time->setText(time);
-    QStringList sentences;
-    for (const auto& each : text.summary) {
-        sentences << (text.when.empty() ? paragraphOf(htmlOf(each)) : htmlOf(each));
-    }
-    m_lines->setText(sentences.join(u' '));
-    m_lines->setVisible(!sentences.isEmpty());
     setAccessibleName(time + u' ' + this->text());
+    showSentences();
     showSteps();
+}
+
+/// An incident has a paragraph for each of its questions, and an episode one for each sentence.
+void EpisodeRow::showSentences()
+{
+    const auto paragraph = [this](std::span<const std::string> sentences, const char* weight) {
+        QStringList all;
+        std::ranges::transform(sentences, std::back_inserter(all), htmlOf);
+        return all.isEmpty()
+            ? QString()
+            : paragraphOf(QStringLiteral("<span style='color:%1;font-weight:%2'>%3</span>")
+                              .arg(m_theme.colorOf(ColorRole::Text).name(), QLatin1String(weight),
+                                   all.join(u' ')));
+    };
+    QString html;
+    if (m_text.when.empty()) {
+        for (const auto& each : m_text.summary) {
+            html += paragraphOf(htmlOf(each));
+        }
+    } else {
+        html = paragraph(m_text.why(), "400")
+            + paragraph(m_text.impact(), m_text.tone == describe::Tone::Bad ? "600" : "400")
+            + paragraph(m_text.ending(), "400");
+    }
+    m_lines->setText(html);
+    m_lines->setVisible(!html.isEmpty());
 }
 
 void EpisodeRow::showSteps()
@@ -209,15 +233,11 @@ void EpisodeRow::showSteps()
             add(htmlOf(line.time), colored(QStringLiteral("•"), dotColorRole(line.tone)), html);
         }
     }
-    if (!m_text.more.empty()) {
-        add({}, {},
-            linkTo(QStringLiteral("fold"), m_unfolded ? tr("Show fewer") : htmlOf(m_text.more),
-                   ColorRole::Calm));
-    }
     m_steps->setText(tableOf(rows));
     m_steps->setVisible(!rows.isEmpty());
-    showCauses();
-    for (auto* label : {m_steps, m_costs, m_causes}) {
+    showLinks();
+    showTable();
+    for (auto* label : {m_links, m_steps, m_costs}) {
         label->setTextInteractionFlags(
             m_current ? Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard
                       : Qt::TextInteractionFlags(Qt::LinksAccessibleByMouse));
@@ -225,32 +245,21 @@ void EpisodeRow::showSteps()
     update();
 }
 
-void EpisodeRow::showCauses()
+void EpisodeRow::showLinks()
 {
-    constexpr int spacesPerBar = 32;
-    QString rows;
-    for (const auto& list : m_text.causes) {
-        rows += QStringLiteral("<tr><td colspan='3' style='padding-top:4px'>%1</td></tr>")
-                    .arg(headingOf(list.heading));
-        for (const auto& row : list.rows) {
-            const auto label = row.examples.empty()
-                ? htmlOf(row.text)
-                : linkTo(QStringLiteral("r%1").arg(row.examples.front().begin.value),
-                         htmlOf(row.text), ColorRole::Calm);
-            // A nested table would stretch to the column's width, so the bar is made of spaces.
-            const auto bar =
-                QStringLiteral("<span style='font-size:4px;background-color:%1'>%2</span>")
-                    .arg(m_theme.colorOf(ColorRole::Cursor).name(),
-                         QString(std::max(1, qRound(spacesPerBar * row.share)), QChar::Nbsp));
-            rows += QStringLiteral("<tr>%1%2%3</tr>")
-                        .arg(cellOf(label),
-                             cellOf(bar, "width='36' style='padding:7px 0 0 4px;font-size:4px'"),
-                             cellOf(htmlOf(row.value),
-                                    "width='36' align='right' style='white-space:pre'"));
-        }
+    using Row = explain::incidents::IncidentText::Row;
+    QStringList links;
+    if (m_text.example) {
+        links << linkTo(QStringLiteral("r%1").arg(m_text.example.value),
+                        tr("Show an affected request"), ColorRole::Calm);
     }
-    m_causes->setText(tableOf(rows));
-    m_causes->setVisible(!rows.isEmpty());
+    if (std::ranges::count(m_text.lines, Row::Visibility::Folded, &Row::visibility) > 0
+        || (m_table && m_table->isWorthShowing())) {
+        links << linkTo(QStringLiteral("fold"), m_unfolded ? tr("Show fewer") : tr("Details"),
+                        ColorRole::Calm);
+    }
+    m_links->setText(paragraphOf(links.join(QStringLiteral(" · "))));
+    m_links->setVisible(!links.isEmpty());
 }
 
 QString EpisodeRow::headingOf(const std::string& text) const
@@ -262,9 +271,18 @@ QString EpisodeRow::headingOf(const std::string& text) const
 void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableText>& table)
 {
     m_table = table;
-    m_costs->setVisible(table.has_value());
-    if (!table || table->rows.empty()) {
-        return m_costs->setText(table ? htmlOf(table->conclusion) : QString());
+    showLinks();
+    showTable();
+}
+
+void EpisodeRow::showTable()
+{
+    const auto& table = m_table;
+    m_reruns->setText(table ? paragraphOf(htmlOf(table->conclusion)) : QString());
+    m_reruns->setVisible(table && !table->conclusion.empty());
+    m_costs->setVisible(m_unfolded && table && table->isWorthShowing());
+    if (!table || !table->isWorthShowing()) {
+        return m_costs->clear();
     }
     const auto rowOf = [](const QString& label, const std::vector<std::string>& cells) {
         auto html = cellOf(label);
@@ -281,9 +299,8 @@ void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableT
                           : label,
                   row.cells);
     }
-    m_costs->setText(
-        tableOf(rows)
-        + (table->conclusion.empty() ? QString() : paragraphOf(htmlOf(table->conclusion))));
+    m_costs->setText(tableOf(rows)
+                     + (table->note.empty() ? QString() : paragraphOf(htmlOf(table->note))));
 }
 
 void EpisodeRow::setMitigationsOffered(bool offered)
@@ -315,12 +332,6 @@ QString EpisodeRow::text() const
         if (line.isVisible(true)) {
             add({line.text});
             add(line.details);
-        }
-    }
-    for (const auto& list : m_text.causes) {
-        add({list.heading});
-        for (const auto& row : list.rows) {
-            add({row.value + " " + row.text});
         }
     }
     if (m_table) {

@@ -56,8 +56,10 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
+    void showSentences();
     void showSteps();
-    void showCauses();
+    void showLinks();
+    void showTable();
     [[nodiscard]] QString headingOf(const std::string& text) const;
     void followLink(const QString& link);
     [[nodiscard]] QString linkTo(const QString& target, const QString& html,
@@ -71,9 +73,10 @@ private:
     QLabel* m_title;
     QLabel* m_time;
     QLabel* m_lines;
+    QLabel* m_reruns;
+    QLabel* m_links;
     QLabel* m_steps;
     QLabel* m_costs;
-    QLabel* m_causes;
     QPushButton* m_mitigations;
     QToolButton* m_messages;
     QToolButton* m_whatIf;

@@ -282,6 +282,11 @@ std::optional<std::string> whyNothingToCheck(const History& history)
     if (count(OperationStatus::Ok) > 0) {
         return std::nullopt;
     }
+    if (std::ranges::any_of(operations, [](const Operation& each) {
+            return std::string_view(each.error) == ":other";
+        })) {
+        return "some answers are not single values, so they cannot be judged";
+    }
     return "expected at least one completed operation, found " + std::to_string(operations.size())
         + " that failed or got no response: there is nothing to check";
 }

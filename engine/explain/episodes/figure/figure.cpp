@@ -104,7 +104,8 @@ Figure figureOf(const Episode& episode, const EpisodeFinder& finder, const trace
     const auto pick = witnessOf(episode, trace);
     const auto witness = pick ? finder.explainRequest(*pick, now) : nullptr;
     const auto text = formatEpisode(episode, about, vocabulary);
-    const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
+    const auto when =
+        boost::replace_all_copy(instantText(episode.listedAt(), about), " ", "\u00A0");
     Figure figure{
         text.title + (when.empty() ? "" : " · " + when),
         {},
@@ -186,7 +187,9 @@ Result<std::vector<std::size_t>> FigureBuilder::episodesByName(const std::string
     const auto isThen = [&](Instant at) {
         return !when.empty() && when == instantText(at, m_trace->about());
     };
-    const auto beginsThen = [&](const Episode& each) { return isThen(each.from); };
+    const auto beginsThen = [&](const Episode& each) {
+        return isThen(each.from) || isThen(each.listedAt());
+    };
     const auto endsThen = [&](const Episode& each) { return isThen(each.to); };
     std::vector<std::size_t> found;
     for (std::size_t i = 0; i < all.size(); ++i) {

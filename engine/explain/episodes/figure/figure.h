@@ -24,7 +24,6 @@ struct Figure
     /// The parts that only the figure of an incident has.
     struct Card
     {
-        std::vector<Line> causes{}; ///< beside `lines`; a line without a time is a heading
         std::vector<std::vector<std::string>> table{}; ///< with the headings as its first row
         std::string conclusion{};
         /// Draws the faults and requests over time, in the given width.

@@ -84,7 +84,7 @@ struct FigureColumn
     }
 };
 
-/// The lines of an incident stand beside its causes and its table.
+/// The lines of an incident stand beside its table.
 void writeIncidentCard(FigureColumn& page, const Figure& figure)
 {
     constexpr double gap = 10;
@@ -93,8 +93,6 @@ void writeIncidentCard(FigureColumn& page, const Figure& figure)
     FigureColumn left{page.measure, {half, 0, {}}};
     left.write(figure.lines);
     FigureColumn right{page.measure, {half, 0, {}}};
-    right.write(card.causes);
-    right.drawing.height += card.causes.empty() ? 0 : gap;
     right.writeTable(card.table);
     right.write(card.conclusion, 13.5, render::ColorRole::Text, render::Typeface::UiBold);
     left.drawing.height = std::max(left.drawing.height, right.drawing.height);
@@ -157,7 +155,6 @@ std::vector<std::string> Figure::plainLines() const
     if (!card) {
         return all;
     }
-    add(card->causes);
     for (std::size_t row = 1; row < card->table.size(); ++row) {
         auto& text = all.emplace_back(card->table[row].front());
         for (std::size_t i = 1; i < card->table[row].size(); ++i) {

@@ -175,6 +175,9 @@ EpisodeText EpisodeFormatter::formatCondition() const
                               : "{actor} made the disk of {node} lose writes in a crash: {text}",
                           settings)};
     }
+    if (!valueOf("remainder").empty()) {
+        return {formatPattern("The drift of {node} ended, but left a clock skew")};
+    }
     if (is(EpisodeType::Link) && m_episode.count > 1) {
         return {formatPattern("{actor} changed {count} links")};
     }

@@ -1,12 +1,62 @@
 #include "engine/explain/episodes/overview.h"
 
+#include "engine/analysis/stalls/stall_rows.h"
 #include "engine/explain/episodes/episode_collector.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/card_rows.h"
 
 #include <algorithm>
+#include <map>
 
 namespace lightcone::explain::episodes {
+namespace {
+
+std::string_view labelOfStall(const analysis::stalls::Stall& stall, const trace::RunInfo& about)
+{
+    if (const auto* card = cardOf(stall, about)) {
+        const auto label = trace::fieldPathOf(*card, "label");
+        return label.empty() ? card->name : label;
+    }
+    return stall.kind == analysis::stalls::StallKind::Capacity ? "too little capacity"
+        : stall.kind == analysis::stalls::StallKind::SlowDisk  ? "waits for a disk"
+                                                               : "no response";
+}
+
+/// Where stalls overlap, one of the whole cluster is shown, or else the one with more requests.
+std::vector<render::LabelledSpan> spansOfStalls(const EpisodeLog& episodeLog,
+                                                const trace::RunInfo& about,
+                                                const render::Vocabulary& vocabulary)
+{
+    std::vector<const analysis::stalls::Stall*> ranked;
+    for (const auto& stall : episodeLog.stalls) {
+        ranked.push_back(&stall);
+    }
+    std::ranges::stable_sort(ranked, std::greater(), [](const auto* each) {
+        return std::pair(each->kind <= analysis::stalls::StallKind::NoLeader,
+                         each->requests.size());
+    });
+    std::map<Instant, render::LabelledSpan> byEnd;
+    for (const auto* stall : ranked) {
+        const auto text = vocabulary.translate(labelOfStall(*stall, about));
+        for (auto from = stall->from; from < stall->to;) {
+            const auto next = byEnd.upper_bound(from);
+            const auto to =
+                next != byEnd.end() ? std::min(next->second.span.from, stall->to) : stall->to;
+            if (from < to) {
+                byEnd.emplace(to, render::LabelledSpan{{}, {from, to}, text});
+            }
+            from = next != byEnd.end() ? next->first : stall->to;
+        }
+    }
+    std::vector<render::LabelledSpan> spans;
+    for (auto& [end, span] : byEnd) {
+        spans.push_back(std::move(span));
+    }
+    return spans;
+}
+
+} // namespace
 
 void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about,
                     render::OverviewOptions& options)
@@ -49,6 +99,7 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about,
                 {outage.from, outage.to, durationText(length, about, options.vocabulary)});
         }
     }
+    options.stalls = spansOfStalls(episodeLog, about, options.vocabulary);
     options.slow = episodeLog.slow;
     options.stale = episodeLog.stale;
 }

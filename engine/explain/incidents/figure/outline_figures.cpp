@@ -53,23 +53,19 @@ Figure OutlineFigures::figureFor(const RunOutline::Entry& entry) const
     return figure;
 }
 
-Figure::Card OutlineFigures::cardOf(const Incident& incident, const IncidentText& text) const
+Figure::Card OutlineFigures::cardOf(const Incident& incident) const
 {
     const auto& about = m_run.trace().about();
     const auto& vocabulary = m_builder.vocabulary();
     const auto& log = m_builder.episodeLog();
     Figure::Card card{.omissionNote = vocabulary.translate("Only the first messages are shown.")};
-    for (const auto& list : text.causes) {
-        card.causes.push_back({list.heading, {}, render::ColorRole::Muted});
-        for (const auto& row : list.rows) {
-            card.causes.push_back({row.text, row.value});
-        }
-    }
     if (hasCostTable(incident)) {
         auto table = textOf(incident, costTableOf(m_run, incident, m_progress), about, vocabulary);
         card.conclusion = std::move(table.conclusion);
-        if (!table.rows.empty()) {
+        if (table.isWorthShowing()) {
             table.rows.insert(table.rows.begin(), {vocabulary.translate("Reruns"), table.columns});
+        } else {
+            table.rows.clear();
         }
         for (auto& row : table.rows) {
             row.cells.insert(row.cells.begin(), row.label);
@@ -105,12 +101,20 @@ Figure OutlineFigures::figureOfIncident(const Incident& incident) const
     const auto& vocabulary = m_builder.vocabulary();
     const auto& log = m_builder.episodeLog();
     const auto text = textOf(incident, m_run.trace().about(), vocabulary);
-    Figure figure{.title = titleOf(text), .card = cardOf(incident, text)};
+    Figure figure{.title = titleOf(text), .card = cardOf(incident)};
     for (const auto& sentence : text.summary) {
         figure.lines.push_back({sentence});
     }
-    for (const auto& line : text.lines) {
-        if (line.isVisible(false)) {
+    for (std::size_t i = 0; i < text.lines.size(); ++i) {
+        // A figure cannot be unfolded, so it also lists the faults and the new leaders.
+        const auto& line = text.lines[i];
+        const auto& event = incident.lines[i];
+        const bool isReaction =
+            event.kind == IncidentEvent::Kind::Reaction || event.kind == IncidentEvent::Kind::State;
+        const bool isNewLeader =
+            event.episode.is(episodes::EpisodeType::Elected, episodes::EpisodeType::Failover,
+                             episodes::EpisodeType::Rival);
+        if (line.isVisible(isNewLeader || (!isReaction && !event.isRepetition))) {
             figure.lines.push_back(
                 {line.text, line.time,
                  line.time.empty() ? render::ColorRole::Text : render::colorOf(line.tone)});
@@ -119,10 +123,8 @@ Figure OutlineFigures::figureOfIncident(const Incident& incident) const
             }
         }
     }
-    const auto* cause = incident.mainCause();
-    const auto request = cause != nullptr
-        ? m_builder.finder().explainRequest({cause->examples.front().begin}, log.now)
-        : nullptr;
+    const auto request =
+        text.example ? m_builder.finder().explainRequest({text.example}, log.now) : nullptr;
     if (request) {
         auto shown = figureOf(*request, m_run.trace(), m_builder.finder().states(), vocabulary);
         figure.card->requestTitle = shown.title + " · " + shown.lines.front().text;

@@ -32,7 +32,7 @@ public:
 
 private:
     [[nodiscard]] episodes::Figure figureOfIncident(const Incident&) const;
-    [[nodiscard]] episodes::Figure::Card cardOf(const Incident&, const IncidentText&) const;
+    [[nodiscard]] episodes::Figure::Card cardOf(const Incident&) const;
 
     const episodes::FigureBuilder& m_builder;
     session::RunPrefix m_run;

@@ -1,8 +1,10 @@
 #pragma once
 
+#include "engine/trace/event_text.h"
 #include "engine/trace/trace.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <string>
@@ -29,6 +31,7 @@ struct Asked
     Instant tried{};
     Instant ended{}; ///< the end of the run if the request is pending
     Instant firstFault = Instant::max(); ///< the time of the run's first fault
+    std::uint64_t firstFaultEvent = never;
     std::uint32_t tries = 0;
     std::string_view outcome = "underWay";
     std::string type{};
@@ -36,6 +39,7 @@ struct Asked
     std::string value{}; ///< written or read; empty: absent
     std::string result{}; ///< the key-value store's outcome, such as "found"
     bool isStale = false;
+    bool isCompensated = false;
     /// True if the last attempt spans a recovery, and no fault has followed.
     bool spansRecovery = false;
     /// True if the store keeps siblings, so a deletion need not replace a value.
@@ -63,7 +67,10 @@ public:
         } else if (event.kind == Kind::Crash || event.kind == Kind::Pause || event.kind == Kind::Cut
                    || event.kind == Kind::Rule) {
             m_recovered = {};
-            m_firstFault = std::min(m_firstFault, event.at);
+        }
+        if (m_firstFaultEvent == Asked::never && isFault(event)) {
+            m_firstFault = event.at;
+            m_firstFaultEvent = id.value;
         }
         if (!isClient(event.node)) {
             return;
@@ -90,6 +97,7 @@ public:
         for (auto& asked : m_all) {
             asked.ended = asked.end == Asked::never ? now : asked.ended;
             asked.firstFault = m_firstFault;
+            asked.firstFaultEvent = m_firstFaultEvent;
             asked.isStale = asked.type.starts_with("Get")
                 && (asked.result == "found" || asked.result == "notFound") && isStale(asked);
         }
@@ -97,6 +105,16 @@ public:
     }
 
 private:
+    static bool isFault(const trace::Event& event)
+    {
+        using Is = trace::Kind;
+        const auto act = event.kind == Is::Act ? trace::textOf(event) : "";
+        return event.kind == Is::Crash || event.kind == Is::Pause
+            || (event.kind >= Is::Cut && event.kind <= Is::Disk) || act.starts_with("close")
+            || act.ends_with("replace")
+            || (event.kind == Is::Reply && event.payload && event.payload->name() == "Condition");
+    }
+
     static std::string textAt(const describe::Value& body, std::string_view field)
     {
         const auto* value = body.find(field);
@@ -133,6 +151,7 @@ private:
         const bool fails =
             type == "Aborted" || (type == "Ended" && body.find("state")->name() != "completed");
         asked.outcome = fails ? "failed" : "succeeded";
+        asked.isCompensated = type == "Ended" && body.find("state")->name() == "compensated";
         asked.hasSiblings = body.find("outcome") != nullptr && body.find("values") != nullptr;
         if (type == "Result" || type == "Sight"
             || (asked.hasSiblings
@@ -166,10 +185,35 @@ private:
 
     std::vector<Asked> m_all;
     Instant m_firstFault = Instant::max();
+    std::uint64_t m_firstFaultEvent = Asked::never;
     Instant m_recovered{};
     std::map<EventId, std::size_t> m_inLine;
     std::map<NodeId, std::size_t> m_ofClient;
 };
+
+/// Returns the median: the upper one for an even count, and zero for no values.
+inline Duration medianOf(std::vector<Duration> all)
+{
+    std::ranges::sort(all);
+    return all.empty() ? Duration::zero() : all[all.size() / 2];
+}
+
+/// Returns the baseline latency: the median duration of the last attempt of up to 25 successful
+/// requests that ended before the event `fault`. It uses the first requests that were issued after
+/// the first success or, if there are none, the earlier requests.
+inline Duration usualOf(std::vector<Asked> all, std::uint64_t fault)
+{
+    std::erase_if(all, [&](const Asked& each) { return !each.succeeded() || each.end >= fault; });
+    std::ranges::sort(all, {}, &Asked::end);
+    std::array<std::vector<Duration>, 2> tries;
+    for (const auto& asked : all) {
+        auto& some = tries.at(asked.wanted >= all.front().ended ? 0 : 1);
+        if (some.size() < 25) {
+            some.push_back(asked.ended - asked.tried);
+        }
+    }
+    return medianOf(tries.at(tries.front().empty() ? 1 : 0));
+}
 
 /// An interval in which clients sent requests and none succeeded.
 struct Asking
@@ -185,16 +229,24 @@ using Spans = std::vector<Asking>;
 
 /// Appends the outages between two successful requests. `before` and `next` may be nullptr.
 inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked* before,
-                       const Asked* next, Duration timeout, bool isStart)
+                       const Asked* next, Duration timeout)
 {
-    Spans times;
     const auto last = next != nullptr ? next->end : Asked::never;
+    // The start-up ends with the first success or fault.
+    if (all.empty() || (before == nullptr && last < all.front().firstFaultEvent)) {
+        return;
+    }
+    const bool hasFault = all.front().firstFaultEvent != Asked::never;
+    const auto start = before != nullptr ? before->ended
+        : hasFault                       ? all.front().firstFault
+                                         : Instant::min();
+    Spans times;
     for (const auto& asked : all) {
-        if (!asked.isOfLoad() || asked.first > last
+        if (!asked.isOfLoad() || asked.first > last || asked.ended < start
             || (before != nullptr && asked.end <= before->end)) {
             continue;
         }
-        const auto from = before != nullptr ? std::max(asked.wanted, before->ended) : asked.wanted;
+        const auto from = std::max(asked.wanted, start);
         const auto to = next != nullptr ? std::min(asked.ended, next->ended) : asked.ended;
         if (times.empty() || from - times.back().to > 1s) {
             times.push_back({from, to});
@@ -213,44 +265,54 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
         times.pop_back();
     }
     for (const auto& time : times) {
-        const bool mayBeUsual = isStart && time.to - timeout <= all.front().firstFault;
-        if (time.to - time.from > timeout * (mayBeUsual ? 10 : 1)
-            && (time.hasWaited || time.failures >= 5)) {
+        if (time.to - time.from > timeout && (time.hasWaited || time.failures >= 5)) {
             found.push_back(time);
         }
     }
 }
 
-inline Spans outagesOf(const std::vector<Asked>& all)
+/// A rerun passes the slow threshold of the original run as `fixedSlowAfter`.
+inline Spans outagesOf(const std::vector<Asked>& all, std::optional<Duration> fixedSlowAfter = {})
 {
-    std::map<std::uint64_t, const Asked*> successes{{Asked::never, nullptr}};
+    std::map<std::uint64_t, const Asked*> responses{{Asked::never, nullptr}};
     for (const auto& asked : all) {
-        if (asked.succeeded() && asked.isOfLoad()) {
-            successes[asked.end] = &asked;
+        if ((asked.succeeded() || asked.isCompensated) && asked.isOfLoad()) {
+            responses[asked.end] = &asked;
         }
     }
     Spans found;
     std::vector<Duration> tries;
     std::vector<Duration> typical;
     const Asked* before = nullptr;
-    bool isStart = true;
-    for (const auto& [end, next] : successes) {
+    const auto fault = all.empty() ? Asked::never : all.front().firstFaultEvent;
+    std::vector<Asked> sampled;
+    for (const auto& [end, next] : responses) {
         std::vector newest(typical.size() > 5 ? typical.end() - 5 : typical.begin(), typical.end());
         std::ranges::sort(newest);
         std::vector first(tries.begin(), tries.size() > 9 ? tries.begin() + 9 : tries.end());
         std::ranges::sort(first);
-        addOutages(found, all, before, next,
-                   typical.empty() ? 100ms
-                                   : std::max<Duration>(
-                                       {100ms, 4 * first[first.size() / 2], 2 * newest.front()}),
-                   isStart);
-        if (next != nullptr) {
+        const auto gap = typical.empty()
+            ? 100ms
+            : std::max<Duration>({100ms, 4 * first[first.size() / 2], 2 * newest.front()});
+        const bool hasBaseline =
+            end > fault || std::ranges::any_of(sampled, [&](const Asked& each) {
+                return each.wanted >= sampled.front().ended;
+            });
+        const auto usual = hasBaseline ? usualOf(sampled, fault) : Duration::zero();
+        const auto slowAfter = fixedSlowAfter.value_or(std::chrono::ceil<std::chrono::milliseconds>(
+            usual > 0ms       ? usual + std::max<Duration>(usual, 100ms)
+                : end > fault ? 200ms
+                              : 10 * gap));
+        // A saga that is compensated in time shows that the service works.
+        if (next != nullptr && next->isCompensated && next->latency() > slowAfter) {
+            continue;
+        }
+        addOutages(found, all, before, next, std::max(gap, slowAfter));
+        if (next != nullptr && next->succeeded()) {
             tries.push_back(next->ended - next->tried);
-            const auto isUnderWay = [at = end](const Asked& each) {
-                return each.isOfLoad() && each.first < at && each.end > at;
-            };
-            isStart = isStart && tries.size() < 9 && next->ended < next->firstFault
-                && std::ranges::any_of(all, isUnderWay);
+            if (sampled.size() < 100) {
+                sampled.push_back(*next);
+            }
             if (!next->spansRecovery) {
                 typical.push_back(tries.back());
             }

@@ -47,7 +47,8 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
          {"episodes/formatter/episode_text", "episodes/formatter/effects",
           "episodes/formatter/faults", "episodes/formatter/request", "episodes/formatter/logs",
           "episodes/formatter/symptoms", "episodes/formatter/causes", "episodes/degradations",
-          "incidents/incident_text", "incidents/cost_table_text", "incidents/breakdown_text"}) {
+          "incidents/incident_text", "incidents/cost_table_text", "incidents/breakdown_text",
+          "incidents/mechanism_text"}) {
         const auto source =
             readFile(fmt::format("{}/engine/explain/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");
@@ -73,6 +74,13 @@ TEST(EpisodeWording, EachRowOfAShippedCardHasItsChinese)
         }
         for (const auto& failure : node::findProtocol(id)->card().pictures.failures) {
             expectChinese(words, failure.words);
+        }
+        for (const auto& stall : node::findProtocol(id)->card().pictures.stalls) {
+            for (const auto& [meaning, text] : stall.fields) {
+                if (meaning == "label" || meaning == "title" || meaning == "rule") {
+                    expectChinese(words, text);
+                }
+            }
         }
         for (const auto& row : rows) {
             for (const auto& [meaning, text] : row.fields) {

@@ -174,7 +174,7 @@ TEST(Episodes, ADeadlockIsACycleOfWaits)
 TEST(Episodes, AnUndoneSagaNeedsNoFaultAndRepeatsFold)
 {
     const ExplainedRun run("cluster saga seed=1 clients=2\nload rate=20/s\nrun 10s\n");
-    EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "outage", "undone"))
+    EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "undone", "failed"))
         << textOf(run);
     EXPECT_THAT(textOf(run),
                 ContainsRegex("[0-9]+ sagas were compensated\n +The first reason: [a-z]"));

@@ -6,6 +6,8 @@
 #include "engine/trace/utilisation.h"
 #include "tests/engine/explain/incidents/explained_run.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 namespace lightcone::explain::incidents {
 namespace {
 
@@ -36,9 +38,9 @@ at 1.3s disk pay slow=60ms for 4s
 at 8s stop
 )");
     EXPECT_THAT(firstCardOf(run),
-                AllOf(StartsWith("32 successful requests took over"),
-                      HasSubstr("compensated: pay declined its step"),
-                      HasSubstr("Cause of the slow requests, in all 9 seeds: the disk fault")));
+                AllOf(HasSubstr("32 successful requests took over"),
+                      HasSubstr("Some failures were routine: pay declined its step"),
+                      HasSubstr("no slow requests without the disk fault of pay (9 of 9 seeds)")));
 }
 
 TEST(IncidentCard, AnExampleHasWaitedForTheCauseOfItsRow)
@@ -124,8 +126,8 @@ at 4.2s cut n1 n2 for 600ms
 at 8s stop
 )");
     EXPECT_THAT(firstCardOf(run),
-                HasSubstr("the disk fault of n3, together with the cut link at 3.0 s or the cut "
-                          "link at 4.2 s."));
+                HasSubstr("the disk fault of n3, which needs the cut link at 3.0 s or the cut link "
+                          "at 4.2 s to do harm"));
 }
 
 TEST(IncidentCard, NoneOfThreeEqualCrashesIsBlamed)
@@ -137,7 +139,7 @@ at 3s crash n2 for 1.2s
 at 4s crash n3 for 1.2s
 at 9s stop
 )");
-    EXPECT_THAT(firstCardOf(run), AllOf(HasSubstr("without any"), Not(HasSubstr("Cause"))));
+    EXPECT_THAT(firstCardOf(run), HasSubstr("to the faults, but single out none"));
     EXPECT_EQ(conclusionOf(run.incidents.at(0), run.tableOf(run.incidents.at(0))).kind,
               CostConclusion::Kind::NoneNeeded);
 }
@@ -147,9 +149,10 @@ TEST(IncidentCard, OneSeedThatDisagreesRemovesTheConclusion)
     const ReportedRun run("cluster raft nodes=3\nat 1s load loop=open rate=30/s\n"
                           "at 2s crash leader\nat 4s stop\n");
     auto table = run.tableOf(run.incidents.at(0));
-    EXPECT_THAT(run.printed(run.incidents.at(0), &table), HasSubstr("Cause of the outage"));
+    EXPECT_THAT(run.printed(run.incidents.at(0), &table), HasSubstr("Reruns: no outage without"));
     table.seeds.back().front() = table.seeds.back().back();
-    EXPECT_THAT(run.printed(run.incidents.at(0), &table), Not(HasSubstr("Cause")));
+    EXPECT_THAT(run.printed(run.incidents.at(0), &table),
+                HasSubstr("only 8 of 9 seeds link the outage"));
     EXPECT_EQ(conclusionOf(run.incidents.at(0), table).agreeing, 7U);
 }
 
@@ -166,7 +169,7 @@ TEST(IncidentCard, AFaultIsNotTheCauseIfOneSeedHasTheOutageWithoutThatFault)
     EXPECT_EQ(conclusionOf(incident, table).kind, CostConclusion::Kind::NoneNeeded);
 }
 
-TEST(IncidentCard, AnOutageForHalfOfTheClientsIsTheHeadline)
+TEST(IncidentCard, AnOutageForHalfOfTheClientsIsTheFirstImpact)
 {
     const ReportedRun run(R"(cluster two_phase_commit coordinators=2 clients=8 seed=33
 at 0.8s load rate=40/s keys=100
@@ -175,7 +178,8 @@ at 3s cut tm2 p1 for 300ms
 at 3.8s cut tm2 p1 for 300ms
 at 9s stop
 )");
-    EXPECT_THAT(firstCardOf(run, false), ContainsRegex("^4 of 8 clients waited [23][.0-9]* s"));
+    EXPECT_THAT(firstCardOf(run, false),
+                ContainsRegex("^No response from tm1.*\n4 of 8 clients waited [23][.0-9]* s"));
     EXPECT_EQ(largestWaitIn(run), "tm1 had gone down");
 }
 
@@ -191,7 +195,7 @@ at 9s stop
     EXPECT_FALSE(run.incidents.at(0).open);
 }
 
-TEST(IncidentCard, ANewLeaderIsNeverFolded)
+TEST(IncidentCard, ANewLeaderEndsTheElection)
 {
     const ReportedRun run(R"(cluster raft nodes=5 clients=8 seed=14
 at 0.8s load rate=80/s mix=put:1
@@ -200,7 +204,7 @@ at 2.05s isolate n3 for 2s
 at 7s stop
 )");
     EXPECT_THAT(firstCardOf(run, false),
-                AllOf(HasSubstr("n5 took over"), HasSubstr("You isolated n3, for 2 s")));
+                AllOf(HasSubstr("It ended when n5 took over"), HasSubstr("n3 was isolated")));
 }
 
 TEST(IncidentCard, NoSecondHasTwoAccounts)
@@ -242,7 +246,9 @@ load clients=2 rate=20/s mix="{transact [add stock 1, add orders 1]}:1" keys=wri
 at 2s load rate=max mix="{transact [add stock 1, add orders 1]}:1" keys=written
 run 2s
 )");
-    EXPECT_THAT(firstCardOf(run, false), HasSubstr("389  aborted: the lock on stock was held"));
+    EXPECT_THAT(
+        firstCardOf(run, false),
+        AllOf(HasSubstr("389 requests were aborted"), HasSubstr("the lock on stock was held")));
 }
 
 TEST(IncidentCard, ABackupReturnsBecauseItHasCaughtUp)
@@ -267,7 +273,8 @@ at 5s load loop=open rate=100/s
 run 2s
 )");
     EXPECT_THAT(firstCardOf(run, false),
-                HasSubstr("refused: a1 had reached its concurrency limit"));
+                AllOf(StartsWith("Too little capacity"),
+                      HasSubstr("a1 had reached its concurrency limit")));
     const auto request =
         episodes::explainRequest(run.recording.trace, "c15#6", run.story.last, run.story.now);
     EXPECT_EQ(formatRequest(request.value(), run.trace(), {}).failure.text,
@@ -312,11 +319,10 @@ at 17.299529699s stop
     const auto& incident = run.incidents.at(0);
     const auto text = textOf(incident, run.trace().about(), {});
     const auto table = textOf(incident, run.tableOf(incident), run.trace().about(), {});
-    ASSERT_EQ(text.headline, "18 requests timed out");
+    ASSERT_EQ(text.impact().front(), "18 requests timed out.");
     auto values = text.summary;
     values.insert(values.end(),
-                  {text.headline, text.causes.at(0).rows.at(0).text, table.rows.at(1).label,
-                   table.rows.at(1).cells.at(0)});
+                  {text.headline, table.rows.at(1).label, table.rows.at(1).cells.at(0)});
     for (const auto* name : {"all", "2", "3.7s"}) {
         const auto figures = outline.figuresByName("", name).value();
         const auto drawing = drawFigures(figures, {}, render::SvgMeasure());
@@ -324,10 +330,10 @@ at 17.299529699s stop
         std::string drawn;
         for (const auto& item : drawing.items) {
             const auto* line = std::get_if<render::TextItem>(&item.shape);
-            drawn += line != nullptr ? line->text + "\n" : "";
+            drawn += line != nullptr ? line->text + " " : "";
         }
-        EXPECT_THAT(drawn, HasSubstr(text.causes.at(0).rows.at(0).value));
-        for (const auto& exported : {drawn, mermaidOf(figures, {})}) {
+        for (const auto& exported :
+             {drawn, boost::replace_all_copy(mermaidOf(figures, {}), "<br/>", " ")}) {
             for (const auto& value : values) {
                 EXPECT_THAT(exported, HasSubstr(value));
             }
@@ -339,7 +345,7 @@ at 17.299529699s stop
     EXPECT_THAT(crash.plainLines(), Not(testing::Contains(HasSubstr("timed out"))));
 }
 
-TEST(IncidentCard, AFaultThatLengthensAnOutageIsNamedWithItsCause)
+TEST(IncidentCard, TwoFaultsOfLeadersAreNamedTogether)
 {
     const ReportedRun run(R"(cluster raft nodes=5 clients=4 seed=11
 load rate=60/s mix="put:1 get:1"
@@ -348,8 +354,12 @@ at 2s isolate leader for 1500ms
 at 5s stop
 )");
     EXPECT_THAT(firstCardOf(run),
-                HasSubstr("the crash of n3, made worse by the isolation of n5. Reruns hit the "
-                          "same nodes, whatever their roles."));
+                AllOf(HasSubstr("n3 had gone down, and n5 was isolated"),
+                      HasSubstr("no outage without the crash of n3")));
+    const auto table = run.tableOf(run.incidents.at(0));
+    EXPECT_THAT(conclusionOf(run.incidents.at(0), table).aggravating, testing::ElementsAre(1));
+    EXPECT_THAT(run.printed(run.incidents.at(0), &table),
+                HasSubstr("Reruns hit the same nodes, whatever their roles."));
 }
 
 TEST(IncidentCard, AFaultWhoseRowShowsNoDifferenceDidNotMakeTheOutageWorse)
@@ -361,10 +371,12 @@ at 2.01s clock follower skew=1ms for 1s
 at 2.02s cpu follower slow=100us for 1s
 at 5s stop
 )");
-    EXPECT_THAT(firstCardOf(run),
+    const auto table = run.tableOf(run.incidents.at(0));
+    EXPECT_THAT(conclusionOf(run.incidents.at(0), table).aggravating, testing::IsEmpty());
+    EXPECT_THAT(run.printed(run.incidents.at(0), &table),
                 AllOf(ContainsRegex("this run +449 ms"),
                       ContainsRegex("without the slow CPU +449 ms"),
-                      HasSubstr("seeds: the crash of n3.")));
+                      HasSubstr("without the crash of n3 (9 of 9 seeds)")));
 }
 
 TEST(IncidentCard, ABackOffAfterTheRestartIsNotChargedToTheNode)
@@ -391,7 +403,7 @@ at 2s cpu s1 slow=40ms for 1500ms
 at 5s stop
 )");
     EXPECT_THAT(firstCardOf(run, false),
-                AllOf(ContainsRegex("^[0-9]+ successful requests took over"),
+                AllOf(ContainsRegex("\n[0-9]+ successful requests took over"),
                       HasSubstr("Outage of 157 ms.")));
 }
 
@@ -405,7 +417,8 @@ at 4s isolate tm2 for 1500ms
 at 4500ms clock p1 skew=+500ms for 1s
 at 8s stop
 )");
-    EXPECT_THAT(firstCardOf(run, false), HasSubstr("p2 stops: its disk is full; not restarted"));
+    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr),
+                HasSubstr("p2 stops: its disk is full; not restarted"));
     EXPECT_EQ(run.story.status.service, episodes::ClusterStatus::Availability::Partly);
 
     const episodes::FigureBuilder builder(run.recording.trace, run.recording.states, run.story.last,

@@ -40,10 +40,9 @@ struct ReportedRun
         const auto text = textOf(incident, trace().about(), {});
         const auto costs =
             table != nullptr ? textOf(incident, *table, trace().about(), {}) : CostTableText{};
-        return fmt::format("{}\n{}\n", titleOf(text),
-                           fmt::join(plainLinesOf(text, table != nullptr ? &costs : nullptr,
-                                                  trace().about(), isUnfolded),
-                                     "\n"));
+        return fmt::format(
+            "{}\n{}\n", titleOf(text),
+            fmt::join(plainLinesOf(text, table != nullptr ? &costs : nullptr, isUnfolded), "\n"));
     }
 
     session::Recording recording;

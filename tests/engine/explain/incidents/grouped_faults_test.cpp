@@ -37,7 +37,7 @@ TEST(GroupedFaults, AKilledProcessIsOneSuspect)
         const auto table = run.tableOf(incident);
         EXPECT_THAT(run.printed(incident, &table),
                     testing::AllOf(HasSubstr("You killed the process of n3"),
-                                   HasSubstr("in all 9 seeds: the killed process of n3."),
+                                   HasSubstr("without the killed process of n3 (9 of 9 seeds)"),
                                    Not(HasSubstr("closed connection"))));
 
         const auto prefix = session::RunPrefix::from(run.recording);
@@ -74,9 +74,12 @@ TEST(GroupedFaults, AFlappingLinkIsOneIncident)
         EXPECT_EQ(incident.suspects.front().acts.size(), 12U);
         const auto table = run.tableOf(incident);
         const auto text = run.printed(incident, &table, false);
-        EXPECT_THAT(text, HasSubstr("You isolated n2, for 400 ms (first of 12, one every 1"));
-        EXPECT_EQ(text.find("You isolated"), text.rfind("You isolated"));
-        EXPECT_THAT(text, HasSubstr("seeds: the isolation of n2 and its repetitions."));
+        EXPECT_THAT(run.printed(incident, &table),
+                    HasSubstr("You isolated n2, for 400 ms (first of 12, one every 1"));
+        EXPECT_THAT(text, HasSubstr("in 12 intervals"));
+        EXPECT_EQ(text.find("n2 was isolated"), text.rfind("n2 was isolated"));
+        EXPECT_THAT(text,
+                    HasSubstr("without the isolation of n2 and its repetitions (9 of 9 seeds)"));
         texts.insert(text);
     }
     EXPECT_EQ(texts.size(), 1U);

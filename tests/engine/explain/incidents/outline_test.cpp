@@ -37,13 +37,63 @@ TEST(Incidents, AHealthyRunAndARunWithoutClientsHaveNone)
     EXPECT_EQ(idle.outline.entries.size(), 2U);
 }
 
+TEST(Incidents, BlockedWritesAreReportedAlthoughReadsGoOn)
+{
+    EXPECT_THAT(storyOfOne("cluster replication clients=62 clientTimeout=300ms clientPatience=2s\n"
+                           "load loop=open rate=30/s arrivals=even keys=8 mix=\"put:1 get:2\"\n"
+                           "at 3s cut n1 n2 for 3s\nat 7s stop\n",
+                           false),
+                AllOf(StartsWith("Writes waited for n2 for"),
+                      ContainsRegex("No write succeeded for [89].. ms, but reads went on"),
+                      HasSubstr("It ended when the monitor chose a new view: n1, n3.")));
+}
+
+TEST(Incidents, AnIsolatedRegionIsNamedWithItsClients)
+{
+    EXPECT_THAT(storyOfOne("cluster raft electionTimeoutLow=600ms electionTimeoutHigh=1200ms "
+                           "heartbeat=100ms clientTimeout=1s clientPatience=5s clients=37 "
+                           "geography=threeContinents\nload loop=open rate=7/s arrivals=even\n"
+                           "at 5.5s isolate eu\nrun 20s\n",
+                           false),
+                AllOf(StartsWith("No service in eu"), HasSubstr("the region eu was isolated"),
+                      HasSubstr("The clients in eu were not served, and no others had errors.")));
+}
+
+TEST(Incidents, RerunsDoNotBlameACrashThatTouchesNothing)
+{
+    EXPECT_THAT(storyOfOne("cluster two_phase_commit latency=40ms\nat 5ms crash p3\n"
+                           "at 10ms request transact [write a 1, write b 1]\nat 2s stop\n"),
+                AllOf(HasSubstr("no better without the crash of p3 (9 of 9 seeds)"),
+                      Not(HasSubstr("this run"))));
+}
+
+TEST(Incidents, CompensatedSagasAreNoOutage)
+{
+    const ReportedRun run("cluster saga\nload\nat 3s crash orchestrator for 2s\nat 7s stop\n");
+    ASSERT_EQ(run.story.outages.size(), 1U);
+    EXPECT_GT(run.story.outages.front().from, Instant(2900ms));
+    EXPECT_LT(run.story.outages.front().to, Instant(5100ms));
+    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr), StartsWith("No orchestrator for 2 s"));
+    EXPECT_EQ(run.story.status.service, episodes::ClusterStatus::Availability::Partly);
+}
+
+TEST(Incidents, ManualStepsMakeNoOutage)
+{
+    const ReportedRun run(busyRaft
+                          + "at 1s crash n3\nat 1100ms crash n1\n"
+                            "at 1500ms pick n2 election\nat 1600ms restart n3\nat 3s stop\n");
+    EXPECT_THAT(run.story.outages, testing::IsEmpty());
+    EXPECT_THAT(run.incidents, testing::IsEmpty());
+}
+
 TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
 {
     EXPECT_THAT(
         storyOfOne(busyRaft
                    + "at 1s crash n2\nat 2s pause n3\nat 3s restart n2\nat 4s resume n3\nrun 3s\n"),
-        AllOf(StartsWith("Outage of 1."),
-              HasSubstr("Cause of the outage, in all 9 seeds: both faults together.\n"),
+        AllOf(StartsWith("No majority for 1 s · 2.0 s to 3.0 s"), HasSubstr("Outage of 1."),
+              HasSubstr(
+                  "no outage without the crash of n2, nor without the pause of n3 (9 of 9 seeds)"),
               HasSubstr("You crashed n2, for 2 s"), Not(HasSubstr("is back"))));
     const ReportedRun apart(
         busyRaft + "at 1s crash n1\nat 2s restart n1\nat 3s pause n1\nat 4s resume n1\nrun 3s\n");
@@ -56,9 +106,9 @@ TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
 TEST(Incidents, AFaultThatAddsNothingIsNotNamed)
 {
     EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nat 2s crash n1\nrun 2s\n"),
-                HasSubstr("seeds: the crash of n1.\n"));
+                HasSubstr("without the crash of n1 (9 of 9 seeds)"));
     EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nrun 2s\n"),
-                AllOf(HasSubstr("without the clock skew"), Not(HasSubstr("Cause"))));
+                AllOf(HasSubstr("You changed the clock"), Not(HasSubstr("without"))));
 }
 
 TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
@@ -66,7 +116,7 @@ TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
     EXPECT_THAT(
         storyOfOne("cluster two_phase_commit seed=4 clients=30\nload loop=open rate=20/s keys=300\n"
                    "at 1s clock tm1 drift=5\nat 2s link tm1 p2 latency=12ms\nat 6s stop\n"),
-        HasSubstr("seeds: both faults together.\n"));
+        HasSubstr("without the clock skew of tm1, nor without the link change (9 of 9 seeds)"));
 }
 
 TEST(Incidents, ShortOutagesAddUp)
@@ -100,7 +150,8 @@ TEST(Incidents, TheTableHasStaleReadsAndLostWrites)
         storyOfOne("cluster replication acknowledge=async clients=20\nload loop=open rate=30/s\n"
                    "at 1s rule drop Ship from n1\nat 1100ms crash n1\nrun 2s\n"),
         AllOf(ContainsRegex("^[^\n]*acknowledged writes? (is|are) lost"),
-              HasSubstr("Cause of the lost writes, in all 9 seeds: both faults together")));
+              HasSubstr("no lost writes without the message rule, nor without the crash of n1 (9 "
+                        "of 9 seeds)")));
 }
 
 TEST(Incidents, ALagIsThatOfTheEnd)
@@ -131,7 +182,7 @@ TEST(Incidents, ARiseOfTheLoadBeginsOne)
                            "at 3500ms load loop=open rate=30/s\nat 6s stop\n"),
                 AllOf(HasSubstr("2.0 s  The load rose to 500/s"),
                       ContainsRegex("[1-9].. successful requests took over"),
-                      HasSubstr("seeds: the load increase")));
+                      HasSubstr("without the load increase (9 of 9 seeds)")));
 }
 
 TEST(Incidents, ImpactAfterAllRepairsIsReported)
@@ -159,6 +210,8 @@ TEST(Incidents, TheEndOfADriftIsNoSuspect)
 {
     const ReportedRun run(busyRaft + "at 1s clock n2 drift=2\nat 2s clock n2 drift=1\nrun 1s\n");
     EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
+    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr),
+                HasSubstr("The drift of n2 ended, but left a clock skew"));
 }
 
 TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)
@@ -199,7 +252,7 @@ at 10s stop
 )");
     EXPECT_THAT(story,
                 AllOf(HasSubstr("before any fault"), Not(HasSubstr("last repair")),
-                      ContainsRegex("Why requests failed:\n[^\n]*p1 was paused")));
+                      HasSubstr("but p1 was paused")));
 }
 
 TEST(Incidents, AnIncidentEndsWithItsImpactAndNotWithItsFault)
@@ -219,7 +272,8 @@ TEST(Incidents, NoConclusionIsAboutALesserMetric)
     EXPECT_THAT(storyOfOne("cluster load_balancer clients=5 seed=74 algorithm=leastConnections\n"
                            "at 500ms load rate=40/s duration=8s\nat 2s clock lb1 drift=10\n"
                            "at 3s link a1 lb1 loss=25%\nat 5s link a1 lb1 reset\nat 10s stop\n"),
-                AllOf(StartsWith("53 requests were refused"), Not(HasSubstr("Cause of"))));
+                AllOf(HasSubstr("53 requests were refused"),
+                      Not(ContainsRegex("Reruns: no [a-z ]* without"))));
 }
 
 TEST(Incidents, AnOutageIsListedIfNodesNoticeItsCauseOnlySecondsLater)
@@ -259,17 +313,17 @@ TEST(Incidents, AnOutageIsListedIfNodesNoticeItsCauseOnlySecondsLater)
         << run.narration(35s);
 }
 
-TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
+TEST(Incidents, TheEventsAreFoldedIfASentenceNamesTheCause)
 {
     const ReportedRun run(
         busyRaft
         + "at 1s crash n1\nat 1200ms pause n2\nat 1400ms cut n2 n3\nat 2s restart "
           "n1\nat 2200ms resume n2\nat 2400ms heal\nrun 3s\n");
     const auto text = textOf(run.incidents.at(0), run.trace().about(), {});
-    const auto hidden = std::ranges::count(text.lines, IncidentText::Row::Visibility::Folded,
-                                           &IncidentText::Row::visibility);
-    EXPECT_GT(hidden, 0);
-    EXPECT_EQ(text.more, fmt::format("{} more", hidden));
+    EXPECT_THAT(text.why(), testing::Contains(HasSubstr("n1 had gone down, and n2 was paused")));
+    EXPECT_GT(text.lines.size(), 3U);
+    EXPECT_TRUE(
+        std::ranges::none_of(text.lines, [](const auto& row) { return row.isVisible(false); }));
 }
 
 } // namespace

@@ -28,7 +28,7 @@ inline Figures figuresOf(const trace::Trace& trace, Instant from, Instant to, Du
         }
         figures["waiting"] += !hasEnded && to - asked.wanted > slowAfter ? 1 : 0;
     }
-    for (const auto& outage : outagesOf(all)) {
+    for (const auto& outage : outagesOf(all, slowAfter)) {
         figures["outage"] +=
             std::max(std::min(outage.to, to) - std::max(outage.from, from), Duration::zero())
                 .count();
@@ -41,30 +41,6 @@ inline Figures figuresOf(const trace::Trace& trace, Instant from, Instant to, Du
     figures["errors"] = figures["unknown"] + figures["refused"] + figures["failed"];
     figures["successes"] = figures["succeeded"];
     return figures;
-}
-
-/// Returns the median: the upper one for an even count, and zero for no values.
-inline Duration medianOf(std::vector<Duration> all)
-{
-    std::ranges::sort(all);
-    return all.empty() ? Duration::zero() : all[all.size() / 2];
-}
-
-/// Returns the baseline latency: the median duration of the last attempt of up to 25 successful
-/// requests that ended before the event `fault`. It uses the first requests that were issued after
-/// the first success or, if there are none, the earlier requests.
-inline Duration usualOf(std::vector<Asked> all, std::uint64_t fault)
-{
-    std::erase_if(all, [&](const Asked& each) { return !each.succeeded() || each.end >= fault; });
-    std::ranges::sort(all, {}, &Asked::end);
-    std::array<std::vector<Duration>, 2> tries;
-    for (const auto& asked : all) {
-        auto& some = tries.at(asked.wanted >= all.front().ended ? 0 : 1);
-        if (some.size() < 25) {
-            some.push_back(asked.ended - asked.tried);
-        }
-    }
-    return medianOf(tries.at(tries.front().empty() ? 1 : 0));
 }
 
 /// Runs the trial without the lines at the `omitted` instants, and without the lines that the

@@ -62,7 +62,7 @@ std::size_t wordsIn(const std::string& text)
         std::distance(std::sregex_iterator(text.begin(), text.end(), word), {}));
 }
 
-/// Returns the length of each incident as `explain` prints it, with its table. Numbers and names
+/// Returns the length of each incident as `explain` prints it, with its reruns. Numbers and names
 /// count as words, but a unit belongs to its number, and the column of times does not count.
 std::vector<std::size_t> wordsOfIncidents(const ReportedRun& run)
 {
@@ -134,7 +134,7 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
     }
 }
 
-TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostNinetyWordsWithTheirTable)
+TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostSeventyWords)
 {
     std::vector<std::size_t> lengths;
     std::ifstream file(LIGHTCONE_SOURCE_DIR "/tests/data/several_faults.txt");
@@ -154,7 +154,7 @@ TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostNinetyWordsWithTheirTa
     std::ranges::sort(lengths);
     fmt::print("{} stories have a median of {} words\n", lengths.size(),
                lengths.at(lengths.size() / 2));
-    EXPECT_LE(lengths.at(lengths.size() / 2), 90U);
+    EXPECT_LE(lengths.at(lengths.size() / 2), 70U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers,

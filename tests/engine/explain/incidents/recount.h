@@ -31,8 +31,10 @@ public:
     void checkStory() const
     {
         const auto text = textOf(m_incident, m_run.trace().about(), {});
-        auto reported = text.summary;
-        reported.push_back(text.headline + ".");
+        std::vector reported(text.impact().begin(), text.impact().end());
+        if (!m_incident.isLedByStall) {
+            reported.push_back(text.headline + ".");
+        }
         std::set<std::string> untold;
         for (const auto* name : {"unknown", "refused", "failed", "slow", "waiting", "stale reads",
                                  "outage", "lost writes"}) {
@@ -49,8 +51,15 @@ public:
         for (std::size_t i = 0; i < text.lines.size(); ++i) {
             checkLine(text.lines[i], m_incident.lines[i]);
         }
-        checkTimeOfHeadline(text);
-        checkCauses(text);
+        if (m_incident.isLedByStall) {
+            checkStallHeadline(text);
+        } else {
+            checkTimeOfHeadline(text);
+        }
+        for (const auto sentences : {text.why(), text.ending()}) {
+            std::ranges::for_each(sentences, [this](const auto& each) { checkMechanism(each); });
+        }
+        checkCauses();
     }
 
     /// Checks the cost table by rerunning each row from the scenario's text, with the run's own
@@ -109,22 +118,7 @@ private:
         return std::regex_replace(text, name, "").find_first_of("0123456789") != std::string::npos;
     }
 
-    [[nodiscard]] std::uint64_t firstFault() const
-    {
-        using Is = trace::Kind;
-        for (EventId id(1); id.value <= m_run.trace().size(); ++id.value) {
-            const auto& event = m_run.trace()[id];
-            const auto act = event.kind == Is::Act ? trace::textOf(event) : "";
-            if (event.kind == Is::Crash || event.kind == Is::Pause
-                || (event.kind >= Is::Cut && event.kind <= Is::Disk) || act.starts_with("close")
-                || act.ends_with("replace")
-                || (event.kind == Is::Reply && event.payload
-                    && event.payload->name() == "Condition")) {
-                return id.value;
-            }
-        }
-        return test::Asked::never;
-    }
+    [[nodiscard]] std::uint64_t firstFault() const { return m_all.front().firstFaultEvent; }
 
     /// Checks the numbers in a sentence, and returns the name of the sentence's metric.
     std::string checkFigure(const std::string& sentence) const
@@ -164,8 +158,21 @@ private:
             "(Requests still fail|Service).* ([0-9.]+ s) after the last repair.");
         static const std::regex longest("Longest wait: (.*).");
         static const std::regex blocked("([0-9]+) of ([0-9]+) clients waited (.*?)( or more)?.");
+        static const std::regex keys(R"((\w+) was serving (\d+) of (\d+) keys\.)");
+        static const std::regex writes("No write succeeded for (.*), but reads went on.");
         SCOPED_TRACE(sentence);
         std::smatch found;
+        if (std::regex_match(sentence, found, keys)) { // checkLine() recounts the details of lines
+            const auto text = textOf(m_incident, m_run.trace().about(), {});
+            EXPECT_TRUE(std::ranges::any_of(text.lines, [&](const auto& row) {
+                return std::ranges::count(row.details, sentence) > 0;
+            }));
+            return {};
+        }
+        if (std::regex_match(sentence, found, writes)) {
+            checkBlockedWrites(found[1]);
+            return {};
+        }
         for (const auto& [name, pattern] : counts) {
             if (std::regex_match(sentence, found, pattern)) {
                 EXPECT_EQ(plain(found[1]), std::to_string(m_figures.at(name)));
@@ -444,6 +451,89 @@ private:
         EXPECT_EQ(found[3], shown(waits.at(std::stoul(found[1]) - 1)));
     }
 
+    /// No read may have been harmed, and the gaps between successful writes must be long enough.
+    void checkBlockedWrites(const std::string& length) const
+    {
+        const auto& range = m_incident.range;
+        std::set<Instant> successes{range.from, range.to};
+        for (const auto& asked : m_all) {
+            const bool isRead = asked.type.starts_with("Get");
+            if (asked.ended >= range.from && asked.ended <= range.to) {
+                EXPECT_TRUE(!isRead || (asked.succeeded() && asked.latency() <= m_slowAfter));
+                if (asked.succeeded() && asked.type == "Put") {
+                    successes.insert(asked.ended);
+                }
+            }
+        }
+        Duration gaps{};
+        for (auto each = successes.begin(); std::next(each) != successes.end(); ++each) {
+            gaps += *std::next(each) - *each > m_slowAfter ? *std::next(each) - *each : Duration();
+        }
+        EXPECT_EQ(length, shown(m_incident.impact.writeOutage));
+        EXPECT_LE(m_incident.impact.writeOutage, gaps + 2 * m_slowAfter) << "two can be clipped";
+    }
+
+    /// textbook_seeds_test.cpp compares the intervals of stalls with the nodes' states. Here, each
+    /// request of a stall must be harmed, be in progress during the stall, and have no other stall.
+    void checkStallHeadline(const IncidentText& text) const
+    {
+        const auto& main = m_incident.stalls.front();
+        EXPECT_THAT(text.headline, testing::HasSubstr(" for " + shown(main.length)));
+        EXPECT_TRUE(main.intervals > 1 ? main.length < main.stall.to - main.stall.from
+                                       : main.length == main.stall.to - main.stall.from);
+        EXPECT_THAT(text.when,
+                    testing::StartsWith(trace::secondsText(main.stall.from.time_since_epoch(), 1)));
+        std::set<std::uint32_t> assigned;
+        for (const auto& group : m_incident.stalls) {
+            // The election after a missing quorum belongs to that stall.
+            const auto to = group.stall.kind == analysis::stalls::StallKind::NoQuorum
+                ? m_incident.range.to
+                : group.stall.to;
+            for (const auto number : group.stall.requests) {
+                const auto& asked = m_all.at(number);
+                EXPECT_TRUE(asked.wentWrong() || asked.latency() > m_slowAfter);
+                EXPECT_TRUE(asked.touches(group.stall.from, to));
+                EXPECT_TRUE(assigned.insert(number).second);
+            }
+        }
+    }
+
+    /// A node that is said to have been down or paused, or to have returned, must have such an
+    /// event. The other numbers are times of stalls, quorums, and quotations of lines.
+    void checkMechanism(const std::string& sentence) const
+    {
+        static const std::regex claim(R"((\w+) (had gone down|was paused|restarted|resumed))");
+        static const std::regex retries("Clients retried up to (.*) later.");
+        static const std::regex quorum(R"(needs (\d+) of (\d+))");
+        static const std::regex known(
+            R"( for [0-9.]+ (m|µ)?s(, in \d+ intervals| so far)? \(at [0-9.]+ s\)|^It ended [0-9.]+ m?s|(term|ballot|epoch|view) \d+|to \d+/s)");
+        SCOPED_TRACE(sentence);
+        for (std::sregex_iterator each(sentence.begin(), sentence.end(), claim), end; each != end;
+             ++each) {
+            const auto what = (*each)[2].str();
+            EXPECT_TRUE(hasHad(what == "was paused"      ? trace::Kind::Pause
+                                   : what == "restarted" ? trace::Kind::Restart
+                                   : what == "resumed"   ? trace::Kind::Resume
+                                                         : trace::Kind::Crash,
+                               (*each)[1], m_incident.range.to + m_slowAfter));
+        }
+        std::smatch found;
+        if (std::regex_match(sentence, found, retries)) {
+            const auto end = m_incident.stalls.front().stall.to;
+            EXPECT_TRUE(std::ranges::any_of(m_all, [&](const test::Asked& each) {
+                return each.tries > 1 && shown(each.tried - end) == found[1];
+            }));
+            return;
+        }
+        if (std::regex_search(sentence, found, quorum)) {
+            const auto members = m_run.trace().about().members.size();
+            EXPECT_EQ(found[1], std::to_string(members / 2 + 1));
+            EXPECT_EQ(found[2], std::to_string(members));
+        }
+        EXPECT_FALSE(
+            hasNumber(std::regex_replace(std::regex_replace(sentence, quorum, ""), known, "")));
+    }
+
     /// Both times must be bounds of what the headline counts.
     void checkTimeOfHeadline(const IncidentText& text) const
     {
@@ -496,7 +586,7 @@ private:
 
     /// The shares must add up to the recounted latencies and errors. A node that is said to have
     /// been down or paused must have been so before its example request ended.
-    void checkCauses(const IncidentText& text) const
+    void checkCauses() const
     {
         static const std::regex absence(R"((\w+) (had gone down|was paused))");
         const auto& breakdown = m_incident.breakdown;
@@ -515,7 +605,7 @@ private:
         for (const auto* name : {"stale reads", "failed", "refused", "unknown"}) {
             EXPECT_EQ(sums[name], m_figures.at(name)) << name;
         }
-        for (const auto& list : text.causes) {
+        for (const auto& list : textOf(breakdown, m_run.trace().about(), {}, 3)) {
             const bool areWaits = list.heading == "Why requests waited";
             for (const auto& row : list.rows) {
                 SCOPED_TRACE(row.text);
@@ -585,35 +675,32 @@ private:
                          std::uint64_t otherSeed) const
     {
         static const std::regex sentence(
-            R"(Cause of the (?:extra |drop in )?(.*?)(?: requests)?, in all (\d) seeds: (.*)\.)");
+            R"(Reruns: no (?:extra |drop in )?(.*?)(?: requests)? without (.*) \((\d) of \3 seeds\)\.)");
         SCOPED_TRACE(text.conclusion);
         const auto conclusion = conclusionOf(m_incident, table);
-        EXPECT_EQ(text.conclusion.empty(), conclusion.kind != CostConclusion::Kind::Needed);
         std::smatch found;
-        if (text.conclusion.empty()) {
+        if (conclusion.kind != CostConclusion::Kind::Needed) {
+            EXPECT_TRUE(!std::regex_match(text.conclusion, sentence)
+                        || text.conclusion.starts_with("Reruns: no better"));
             return;
         }
         ASSERT_TRUE(std::regex_match(text.conclusion, found, sentence));
         const auto metric = found[1].str();
         EXPECT_EQ(metric, columnNames.at(static_cast<std::size_t>(conclusion.column)));
-        EXPECT_EQ(found[2], std::to_string(table.seeds.size()));
+        EXPECT_EQ(found[3], std::to_string(table.seeds.size()));
         const auto harmOf = [&](const Impact& impact) {
             return metric == "successes" ? -impact.valueOf(conclusion.column)
                 : metric == "slow"       ? static_cast<std::int64_t>(impact.slow + impact.waiting)
                                          : impact.valueOf(conclusion.column);
         };
-        const auto named = found[3].str();
-        const auto worse = named.find("made worse by");
-        for (std::size_t row = 1; worse != named.npos && row + 1 < text.rows.size(); ++row) {
-            const bool isNamed = named.find(text.rows[row].label.substr(8), worse) != named.npos;
+        const auto named = found[2].str();
+        for (const auto index : conclusion.aggravating) {
             for (const auto& rows : table.seeds) {
-                EXPECT_TRUE(!isNamed || harmOf(rows[row]) < harmOf(rows.front()));
+                EXPECT_LT(harmOf(rows[index + 1]), harmOf(rows.front()));
             }
         }
         for (const auto index : conclusion.needed) {
-            EXPECT_TRUE(named.starts_with("both") || named.starts_with("all ")
-                            ? conclusion.needed.size() == m_incident.suspects.size()
-                            : named.find(text.rows[index + 1].label.substr(8)) != named.npos);
+            EXPECT_THAT(named, testing::HasSubstr(text.rows[index + 1].label.substr(8)));
             for (const auto& rows : table.seeds) {
                 EXPECT_GT(harmOf(rows.front()), harmOf(rows.back()));
                 EXPECT_LE(harmOf(rows[index + 1]), harmOf(rows.back()));
@@ -626,7 +713,7 @@ private:
                 ? -alone.at(metric)
                 : alone.at(metric) + (metric == "slow" ? alone.at("waiting") : 0);
             EXPECT_EQ(harm > harmOf(table.seeds.at(seed).back()),
-                      named.find("together with") == named.npos);
+                      named.find("which needs") == named.npos);
         }
     }
 

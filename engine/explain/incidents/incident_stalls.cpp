@@ -1,0 +1,247 @@
+#include "engine/explain/incidents/incident_stalls.h"
+
+#include "engine/analysis/stalls/stall_rows.h"
+#include "engine/trace/card_evaluator.h"
+#include "engine/trace/card_rows.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::explain::incidents {
+namespace {
+
+using analysis::requests::Outcome;
+using analysis::requests::Request;
+using analysis::stalls::Stall;
+using analysis::stalls::StallKind;
+
+/// The number of errors, and the sum of the latencies. Errors weigh more than any latency.
+using HarmWeight = std::pair<std::size_t, Duration>;
+
+bool isOfWholeCluster(const Stall& stall)
+{
+    return stall.kind <= StallKind::NoLeader;
+}
+
+bool namesEpisode(const node::StallCard* card, std::string_view label)
+{
+    for (auto names = card != nullptr ? trace::fieldPathOf(*card, "endedBy") : "";
+         !names.empty();) {
+        if (trace::takeUpTo(names, "|") == label) {
+            return true;
+        }
+    }
+    return false;
+}
+
+class StallGrouper
+{
+public:
+    StallGrouper(Incident& incident, const HarmedRequests& harmed,
+                 const analysis::requests::RequestAnalysis& facts,
+                 const episodes::EpisodeLog& episodeLog)
+        : m_incident(incident)
+        , m_facts(facts)
+        , m_all(facts.requests().all())
+        , m_episodeLog(episodeLog)
+    {
+        for (const auto* list : {&harmed.errors, &harmed.slow}) {
+            for (const auto* request : *list) {
+                m_harmed.insert(request->number);
+            }
+        }
+    }
+
+    void run()
+    {
+        auto& groups = m_incident.stalls;
+        for (const auto& stall : m_episodeLog.stalls) {
+            if (stall.from < m_incident.range.to && stall.to > m_incident.range.from) {
+                add(stall);
+            }
+        }
+        std::erase_if(groups, [](const IncidentStall& each) {
+            return each.stall.requests.empty() && !each.stall.isShownByStates;
+        });
+        std::ranges::stable_sort(groups, std::greater(), [&](const IncidentStall& each) {
+            return std::pair(!isAftermath(each.stall), weightOf(each.stall.requests));
+        });
+        for (auto& group : groups) {
+            complete(group);
+        }
+        m_incident.isLedByStall = m_incident.worst > WorstImpact::Violation
+            && m_incident.worst != WorstImpact::StaleReads && explainsMostHarm();
+    }
+
+private:
+    void add(Stall stall)
+    {
+        // A request that fails for a routine reason can still be slow.
+        std::erase_if(stall.requests, [&](auto number) {
+            return !m_harmed.contains(number)
+                && m_all[number].latency(m_episodeLog.now) <= m_incident.range.slowAfter;
+        });
+        auto& groups = m_incident.stalls;
+        auto group = std::ranges::find_if(groups, [&](const IncidentStall& each) {
+            return each.stall.kind == StallKind::NoQuorum && each.stall.to == stall.from;
+        });
+        // The election after a quorum has returned is part of the recovery.
+        if (stall.kind == StallKind::NoLeader && group != groups.end()) {
+            std::ranges::copy(stall.requests, std::back_inserter(group->stall.requests));
+            return;
+        }
+        m_hasUnexplainedLeader = m_hasUnexplainedLeader
+            || (stall.kind == StallKind::NoLeader && stall.cause.rootCauses.empty());
+        group = std::ranges::find_if(
+            groups, [&](const IncidentStall& each) { return each.stall.hasSameReason(stall); });
+        if (group == groups.end()) {
+            group = groups.insert(group, {.stall = stall});
+        } else {
+            group->stall.merge(stall);
+        }
+        group->length += stall.to - stall.from;
+        ++group->intervals;
+    }
+
+    /// Clients that still try a dead node only feel the cause of another stall for longer.
+    [[nodiscard]] bool isAftermath(const Stall& stall) const
+    {
+        return stall.kind == StallKind::NoResponse && weightOf(stall.requests).first == 0
+            && std::ranges::any_of(m_episodeLog.stalls, [&](const Stall& other) {
+                   return isOfWholeCluster(other) && !other.requests.empty()
+                       && !other.cause.faults.empty()
+                       && std::ranges::includes(other.cause.faults, stall.cause.faults);
+               });
+    }
+
+    [[nodiscard]] HarmWeight weightOf(const std::vector<std::uint32_t>& numbers) const
+    {
+        HarmWeight weight;
+        for (const auto number : numbers) {
+            const auto& request = m_all[number];
+            weight.first += request.isOpen() || request.outcome == Outcome::Succeeded ? 0 : 1;
+            weight.second += request.latency(m_episodeLog.now);
+        }
+        return weight;
+    }
+
+    /// Pending requests are only sampled, and a wait for a free client has no stall of its own.
+    [[nodiscard]] bool explainsMostHarm() const
+    {
+        auto rest = m_harmed;
+        std::vector<std::uint32_t> explained;
+        for (const auto& group : m_incident.stalls) {
+            for (const auto number : group.stall.requests) {
+                rest.erase(number);
+                explained.push_back(number);
+            }
+        }
+        std::erase_if(rest, [&](std::uint32_t number) {
+            const auto& request = m_all[number];
+            return request.isOpen()
+                || (request.outcome == Outcome::Succeeded
+                    && request.ended - request.begun <= m_incident.range.slowAfter);
+        });
+        return !explained.empty() && weightOf(explained) >= weightOf({rest.begin(), rest.end()});
+    }
+
+    /// The states do not show why a running leader has stepped down, but its own waits do.
+    void addWaitsOfFormerLeaders(Stall& stall) const
+    {
+        for (const auto& other : m_episodeLog.stalls) {
+            if (other.kind == StallKind::Wait && other.from <= stall.to && other.to >= stall.from
+                && std::ranges::find_first_of(other.nodes, stall.nodes) != other.nodes.end()) {
+                analysis::stalls::addRootCauses(stall.cause, other.cause);
+            }
+        }
+    }
+
+    void complete(IncidentStall& group) const
+    {
+        auto& stall = group.stall;
+        auto lastSubmitted = stall.from;
+        bool haveAllSucceeded = !stall.requests.empty();
+        const Request* example = nullptr;
+        if (stall.kind == StallKind::NoLeader && m_hasUnexplainedLeader) {
+            addWaitsOfFormerLeaders(stall);
+        }
+        const bool needsCause = stall.kind == StallKind::NoLeader && stall.cause.rootCauses.empty();
+        for (const auto number : stall.requests) {
+            const auto& request = m_all[number];
+            lastSubmitted = std::max(lastSubmitted, request.submittedAt);
+            haveAllSucceeded = haveAllSucceeded && request.outcome == Outcome::Succeeded;
+            if (isOfWholeCluster(stall) && request.tries > 1
+                && request.triedAt - stall.to > m_incident.range.slowAfter) {
+                group.retryDelay = std::max(group.retryDelay, request.triedAt - stall.to);
+            }
+            if (request.begin
+                && (example == nullptr || weightOf({number}) > weightOf({example->number}))) {
+                example = &request;
+            }
+        }
+        if (example != nullptr) {
+            group.example = example->begin;
+            const auto impact = m_facts.impactOf(*example, m_episodeLog.now);
+            if (const auto cause = impact.failure ? impact.failure : impact.delay;
+                cause && needsCause) {
+                analysis::stalls::addRootCauses(stall.cause, *cause);
+            }
+        }
+        for (std::size_t i = 0; i < m_incident.lines.size() && !stall.open; ++i) {
+            if (mayEnd(m_incident.lines[i], stall, lastSubmitted)) {
+                group.endedBy = i;
+            }
+        }
+        group.haveClientsMovedOn = stall.kind == StallKind::NoResponse && !stall.open
+            && haveAllSucceeded && !stall.cause.faults.empty()
+            && std::ranges::all_of(stall.cause.faults, [&](EventId fault) {
+                                       return m_facts.conditions().isActiveAt(fault, stall.to);
+                                   });
+    }
+
+    /// A repair can take long to show. A reaction of the protocol counts only if it spared the
+    /// requests that came after it.
+    [[nodiscard]] bool mayEnd(const IncidentEvent& line, const Stall& stall,
+                              Instant lastSubmitted) const
+    {
+        using episodes::EpisodeType;
+        const auto& episode = line.episode;
+        const bool isRecovery = episode.kind == episodes::EpisodeKind::Recovery;
+        const bool isWin = episode.is(EpisodeType::Elected, EpisodeType::Failover);
+        if (isOfWholeCluster(stall)) {
+            return line.at == stall.to && (isRecovery || isWin);
+        }
+        const auto gap = m_incident.range.slowAfter;
+        if (line.at <= stall.from || line.at > stall.to + gap) {
+            return false;
+        }
+        if (isRecovery) {
+            return std::ranges::find_first_of(episode.faults, stall.cause.faults)
+                != episode.faults.end();
+        }
+        if (line.kind == IncidentEvent::Kind::LoadFall) {
+            return stall.kind == StallKind::Capacity;
+        }
+        return line.kind == IncidentEvent::Kind::Reaction && stall.kind == StallKind::Wait
+            && line.at >= lastSubmitted - gap
+            && (isWin || namesEpisode(cardOf(stall, m_facts.trace().about()), episode.label));
+    }
+
+    Incident& m_incident;
+    const analysis::requests::RequestAnalysis& m_facts;
+    const std::vector<Request>& m_all;
+    const episodes::EpisodeLog& m_episodeLog;
+    std::set<std::uint32_t> m_harmed;
+    bool m_hasUnexplainedLeader = false; ///< true if a leader lost its role without a known fault
+};
+
+} // namespace
+
+void addStalls(Incident& incident, const HarmedRequests& harmed,
+               const analysis::requests::RequestAnalysis& facts,
+               const episodes::EpisodeLog& episodeLog)
+{
+    StallGrouper(incident, harmed, facts, episodeLog).run();
+}
+
+} // namespace lightcone::explain::incidents

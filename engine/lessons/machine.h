@@ -251,6 +251,9 @@ public:
     [[nodiscard]] std::optional<double> holdProgress() const;
     /// Returns true if a line of the try has failed. The lesson's own lines do not count.
     [[nodiscard]] bool hasTryFailed() const;
+    /// Returns the first unsolved task that needs manual stepping. Such a task is the point of its
+    /// lesson, so the lesson's end leads to the task instead of the next lesson.
+    [[nodiscard]] std::optional<std::size_t> awaitedTask() const;
     /// Returns true if the reader has ever solved that task in this lesson.
     [[nodiscard]] bool isSolved(std::size_t task) const { return m_solved.contains(task); }
 

@@ -76,6 +76,16 @@ void LessonMachine::beginSteppingIfNeeded()
     }
 }
 
+std::optional<std::size_t> LessonMachine::awaitedTask() const
+{
+    for (std::size_t i = 0; i < offers().tasks.size(); ++i) {
+        if (!isSolved(i) && needsManualStepping(offers().tasks[i])) {
+            return i;
+        }
+    }
+    return std::nullopt;
+}
+
 void LessonMachine::startTry(std::size_t index)
 {
     if (!hasEnded()) {

@@ -180,6 +180,10 @@ private:
             addFailedLine();
             return;
         }
+        if (m_machine.awaitedTask()) {
+            addText(own("Now it is your turn. Start the task."));
+            return;
+        }
         const auto score = m_machine.score();
         const auto asked = static_cast<std::size_t>(
             std::ranges::count(m_machine.lines(), true, &LineResult::isDecidedByEvent));
@@ -272,6 +276,7 @@ private:
         addText(translated(task.text));
         if (m_attempt.status.state == TaskStatus::State::Solved) {
             add(Kind::Right, own("Solved"));
+            addSolutionLink(task);
             return;
         }
         if (m_machine.isSolved(m_attempt.task.value_or(0))) {
@@ -297,10 +302,15 @@ private:
         if (!m_attempt.showsHint && !(task.hint.empty() && requestsOf(task).empty())) {
             add(Kind::Link, own("Show a hint"), "hint");
         }
+        addSolutionLink(task);
+        add(Kind::Link, own("Restart the task"), "task");
+    }
+
+    void addSolutionLink(const scenario::parser::Task& task)
+    {
         if (!task.solution.empty()) {
             add(Kind::Link, own("Show a solution"), "solution");
         }
-        add(Kind::Link, own("Restart the task"), "task");
     }
 
     void addHint(const scenario::parser::Task& task)

@@ -1398,7 +1398,7 @@
     </message>
     <message>
         <source>Deliver</source>
-        <translation>送达</translation>
+        <translation>投递</translation>
     </message>
     <message>
         <source>Makes this event happen now</source>
@@ -1555,7 +1555,7 @@
     </message>
     <message>
         <source>Deliver</source>
-        <translation>送达</translation>
+        <translation>投递</translation>
     </message>
     <message>
         <source>Drop</source>
@@ -1741,6 +1741,18 @@
     <message>
         <source>Show the deciding event: %1</source>
         <translation>显示起决定作用的事件：%1</translation>
+    </message>
+    <message>
+        <source>Start the task  ⏎</source>
+        <translation>开始任务  ⏎</translation>
+    </message>
+    <message>
+        <source>Take the choice  ⏎</source>
+        <translation>执行所选项  ⏎</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
     </message>
 </context>
 <context>
@@ -2369,7 +2381,7 @@
     </message>
     <message>
         <source>deliver</source>
-        <translation>送达</translation>
+        <translation>投递</translation>
     </message>
     <message>
         <source>drop</source>
@@ -6016,6 +6028,10 @@
         <source>shortcuts, hotkeys</source>
         <translation>快捷键, 热键, shortcuts</translation>
     </message>
+    <message>
+        <source>language, Chinese</source>
+        <translation>language, Chinese, 语言, 中文</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::NoticeBar</name>
@@ -8388,7 +8404,7 @@
     </message>
     <message>
         <source>Deliver</source>
-        <translation>送达</translation>
+        <translation>投递</translation>
     </message>
     <message>
         <source>Start</source>

@@ -65,6 +65,8 @@ struct BranchState
     std::vector<HistoryEntry> redoStack{};
     /// The acts, counted from 1, that are undone together with the preceding act.
     std::set<std::size_t> joinedActs{};
+    /// The joined acts before forkedAt, from a saved session. The parent may not be simulated yet.
+    std::vector<EventId> inheritedJoinedActs{};
 };
 
 /// The branches of a session, and which branch is current. The tree uses sources only through the

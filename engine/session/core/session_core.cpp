@@ -82,7 +82,8 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
         const auto& view = *next->views.emplace_back(track.view);
         snapshot.branches.push_back({track.id, track.name, track.parent, track.forkedAt, view.trace,
                                      view.last.value, view.now, track.source->abilities(),
-                                     track.scenarioRoot, view.states, view.unsimulated});
+                                     track.scenarioRoot, view.states, view.unsimulated,
+                                     track.inheritedJoinedActs});
         for (const auto number : track.joinedActs) {
             if (number <= track.source->undoableActCount()) {
                 snapshot.branches.back().joinedActs.push_back(

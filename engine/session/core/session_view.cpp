@@ -2,6 +2,7 @@
 
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/session/stepping/stops.h"
 
 #include <algorithm>
 
@@ -24,9 +25,11 @@ Result<std::string> SessionView::toSessionText(EventId shown) const
         }
         const auto view = viewOf(branch.id);
         auto text = view->scenario().value();
-        if (!view->answers.empty()) {
+        const auto joinedActs = joinedActsOf(branches, branch.id);
+        if (!branch.unsimulated && (!view->answers.empty() || !joinedActs.empty())) {
             auto marks = readMetadata(text);
-            marks.answers = view->answers;
+            marks.answers = view->answers.empty() ? marks.answers : view->answers;
+            marks.joinedActs = joinedActs;
             text = withMetadata(text, marks);
         }
         const auto parent = std::ranges::find(branches, branch.parent, &Branch::id);

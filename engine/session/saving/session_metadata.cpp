@@ -66,6 +66,10 @@ void readMark(std::string_view words, SessionMetadata& marks)
         if (event && at && signature && *at >= Duration::zero() && *at < latest) {
             (verb == "step" ? marks.steps : marks.events)[event] = {Instant(*at), *signature};
         }
+    } else if (verb == "joined") {
+        for (; event; event = takeEvent(words)) {
+            marks.joinedActs.insert(event);
+        }
     } else if (verb == "trace") {
         for (; event && event <= lastMarkedEvent; event = takeEvent(words)) {
             if (const auto print = numberOfMark<std::uint32_t>(takeUpTo(words, ' '), 16)) {
@@ -98,8 +102,9 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
         const auto own = readMetadata(line);
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
             && own.fingerprints.empty() && own.answers.empty() && own.release.empty()
-            && !line.starts_with("#: branch ") && !line.starts_with("#: |")
-            && !line.starts_with(selectionPrefix) && !line.starts_with(typedTextPrefix)) {
+            && own.joinedActs.empty() && !line.starts_with("#: branch ")
+            && !line.starts_with("#: |") && !line.starts_with(selectionPrefix)
+            && !line.starts_with(typedTextPrefix)) {
             text.append(line).append("\n");
         }
     }
@@ -112,6 +117,13 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
         if (choice.find('\n') == std::string::npos) {
             text += fmt::format("#: answer {} {}\n", line, choice);
         }
+    }
+    if (!marks.joinedActs.empty()) {
+        text += "#: joined";
+        for (const auto act : marks.joinedActs) {
+            text += fmt::format(" #{}", act.value);
+        }
+        text += '\n';
     }
     if (marks.opensAt) {
         text += fmt::format("#: open #{}\n", marks.opensAt.value);

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,7 @@ struct SessionMetadata
     std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
     std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
     std::string release{}; ///< the release that saved the session; may be empty before 0.7
+    std::set<EventId> joinedActs{}; ///< the acts that continue the choice of an earlier act
 };
 
 /// A saved session is compared and opened only up to this event, which keeps opening fast.

@@ -30,19 +30,23 @@ bool isSideEffect(const trace::Event& event)
 
 } // namespace
 
-StopRules stopRulesOf(const Snapshot& snapshot, Stepping stepping)
+std::set<EventId> joinedActsOf(const std::vector<Branch>& branches, BranchId id)
 {
-    StopRules rules{stepping};
+    std::set<EventId> acts;
     auto shared = trace::newestEvent;
-    const auto& branches = snapshot.branches;
-    for (auto branch = std::ranges::find(branches, snapshot.current, &Branch::id);
+    for (auto branch = std::ranges::find(branches, id, &Branch::id);
          branch != branches.end() && shared;
          branch = std::ranges::find(branches, branch->parent, &Branch::id)) {
-        rules.joinedActs.insert(branch->joinedActs.begin(),
-                                std::ranges::upper_bound(branch->joinedActs, shared));
+        acts.insert(branch->joinedActs.begin(),
+                    std::ranges::upper_bound(branch->joinedActs, shared));
         shared = std::min(shared, branch->forkedAt);
     }
-    return rules;
+    return acts;
+}
+
+StopRules stopRulesOf(const Snapshot& snapshot, Stepping stepping)
+{
+    return {stepping, joinedActsOf(snapshot.branches, snapshot.current)};
 }
 
 bool followsStop(const trace::Trace& trace, EventId id, const StopRules& rules)

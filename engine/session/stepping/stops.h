@@ -15,7 +15,10 @@ struct StopRules
     std::set<EventId> joinedActs{}; ///< the acts that continue the choice of an earlier act
 };
 
-/// Returns the rules for the snapshot's current branch, including the acts that it has inherited.
+/// Returns the joined acts of a branch, including the acts that the branch has inherited.
+std::set<EventId> joinedActsOf(const std::vector<Branch>&, BranchId);
+
+/// Returns the rules for the snapshot's current branch.
 StopRules stopRulesOf(const Snapshot&, Stepping);
 
 /// Returns true if there is a stop directly before the event.

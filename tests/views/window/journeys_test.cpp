@@ -224,6 +224,29 @@ TEST_F(Journey, ASavedSessionReopensWithItsModeAndBranches)
     EXPECT_EQ(run().snapshot().branches.size(), 2U);
 }
 
+TEST_F(Journey, ARoundStaysOneChoiceInASavedSession)
+{
+    beginStepping("raft nodes=5 preVote=false");
+    press(Qt::Key_Return);
+    const auto choices = listedChoices();
+    press(Qt::Key_Return, Qt::ShiftModifier);
+    press(Qt::Key_Return);
+    press(Qt::Key_PageUp);
+    press(Qt::Key_D); // begins a branch that inherits the round
+    const auto path = folder.filePath("round.scenario");
+    typeIntoNextDialog(window(), path);
+    pressKeyOf("saveScenario");
+    ASSERT_TRUE(waitUntil([&] { return QFileInfo::exists(path); }));
+
+    restart(addResources);
+    window().open(path);
+    ASSERT_TRUE(waitUntil([this] { return run().trace() && stepper().isActive(); }));
+    settle();
+    press(Qt::Key_PageUp);
+    press(Qt::Key_PageUp);
+    EXPECT_EQ(listedChoices(), choices);
+}
+
 TEST_F(Journey, AFailoverOfRealNodesIsExportedFromAPausedView)
 {
     namespace cluster = real::cluster;

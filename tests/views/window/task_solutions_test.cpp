@@ -19,7 +19,7 @@
 namespace lightcone::window {
 namespace {
 
-/// Returns the lessons that have a task. Those with manual stepping are never left out of a sample.
+/// Returns the lessons that have a task. A sample has only those with manual stepping.
 std::vector<std::string> lessonsWithTasks()
 {
     std::vector<std::string> manual;
@@ -32,7 +32,9 @@ std::vector<std::string> lessonsWithTasks()
                 .push_back(entry.folder + "/" + entry.file.stem().string());
         }
     }
-    std::ranges::copy(test::sampleOf(others), std::back_inserter(manual));
+    if (test::sampleStride() == 1) {
+        std::ranges::copy(others, std::back_inserter(manual));
+    }
     return manual;
 }
 
@@ -105,6 +107,23 @@ protected:
                                      : "Deliver");
     }
 
+    /// Returns true if a request of a scenario line, or of the user, has no response yet.
+    [[nodiscard]] bool hasOpenRequest() const
+    {
+        const auto& trace = *run().trace();
+        std::set<EventId> open;
+        trace::forEach(trace, EventId(1), EventId(run().eventCount()),
+                       [&](EventId id, const trace::Event& event) {
+                           if (event.kind == trace::Kind::Request && event.cause
+                               && trace[event.cause].kind == trace::Kind::Act) {
+                               open.insert(id);
+                           } else if (event.kind == trace::Kind::Reply) {
+                               open.erase(event.cause);
+                           }
+                       });
+        return !open.empty();
+    }
+
     void chooseControl(const std::string& setting)
     {
         for (const auto& control : machine().offers().controls) {
@@ -134,6 +153,11 @@ protected:
             chooseControl(rest);
         } else if (word == "run") {
             answerDialog("runFor", rest);
+        } else if (line.starts_with("until replied")) {
+            while (hasOpenRequest() && !machine().isSolved(0) && !HasFatalFailure()) {
+                answerDialog("until", "kind == reply");
+                awaitRest();
+            }
         } else if (word == "until") {
             answerDialog("until", rest.substr(0, rest.rfind(" within ")));
         } else if (isManualTask && (word == "deliver" || word == "drop" || word == "fire")) {
@@ -168,8 +192,33 @@ TEST_P(ShippedTask, IsSolvedByItsSolution)
         ASSERT_TRUE(testing_support::waitUntil([&] { return machine().isSolved(i); }))
             << visibleText();
         EXPECT_THAT(visibleText(), testing::HasSubstr("Solved"));
-        clickButtonWith("Back");
+        window().lesson().goBack();
     }
+}
+
+using ManualTask = ShippedTask;
+
+TEST_F(ManualTask, TheLargeButtonsTakeAndUndoChoices)
+{
+    window().open(q(LIGHTCONE_SOURCE_DIR "/resources/scenarios/paxos/build_a_duel.scenario"));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return machine().isNarrating(); }));
+    window().actions()["toEnd"]->trigger();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return clickButtonWith("Start the task"); }));
+    awaitRest();
+    ASSERT_TRUE(clickButtonWith("Propose blue"));
+    awaitRest();
+    const auto choices = listedChoices();
+    press(Qt::Key_Return);
+    EXPECT_THAT(listedChoices(), testing::HasSubstr("Prepare"));
+    ASSERT_TRUE(clickButtonWith("Take the choice"));
+    awaitRest();
+    for (int i = 0; i < 2; ++i) {
+        QTest::mouseClick(window().findChild<QPushButton*>("back"), Qt::LeftButton);
+        awaitRest();
+    }
+    EXPECT_EQ(listedChoices(), choices);
+    EXPECT_TRUE(stepper().isActive());
+    EXPECT_EQ(machine().attempt().task, 0U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Lessons, ShippedTask, testing::ValuesIn(lessonsWithTasks()),

@@ -1,5 +1,6 @@
 #include "views/pages/lesson/lesson_column.h"
 
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/pages/lesson/load_chart.h"
 #include "views/pages/lesson/style_property.h"
@@ -99,9 +100,11 @@ LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunVi
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     build();
     connect(m_continue, &QPushButton::clicked, this, &LessonColumn::handleContinue);
-    connect(m_back, &QPushButton::clicked, &player, &LessonPlayer::goBack);
+    connect(m_back, &QPushButton::clicked, this, &LessonColumn::goBack);
     connect(m_next, &QPushButton::clicked, this, [this] {
-        m_player.phase() == LessonPlayer::Phase::Over ? goForward() : emit nextLessonRequested();
+        const bool resumes =
+            m_player.phase() == LessonPlayer::Phase::Over && !m_player.machine().awaitedTask();
+        resumes ? goForward() : emit nextLessonRequested();
     });
     connect(m_automatic, &QCheckBox::toggled, &player, &LessonPlayer::setAutomatic);
     connect(m_explore, &QPushButton::clicked, this, [this] { leaveLesson(m_player, m_run); });
@@ -112,6 +115,9 @@ LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunVi
     connect(&player, &LessonPlayer::offersChanged, this, [this] { m_typos = m_player.typos(); });
     connect(&run, &common::run::RunView::stagingChanged, this, &LessonColumn::refresh,
             Qt::QueuedConnection);
+    connect(&run.stepper(), &common::run::ManualStepper::modeChanged, this, &LessonColumn::refresh);
+    connect(&run.stepper(), &common::run::ManualStepper::listChanged, this,
+            &LessonColumn::refreshButtons);
     connect(&player, &LessonPlayer::ticked, this,
             [this] { m_continue->setProgress(m_player.readingProgress()); });
     connect(&theme, &common::theme::Theme::changed, this, &LessonColumn::refresh);
@@ -218,10 +224,42 @@ void LessonColumn::goForward()
         || m_player.phase() == LessonPlayer::Phase::Trying;
     if (!beyond || m_player.isInTransition()) {
         m_player.goForward();
+    } else if (isStepping()) {
+        emit choiceRequested();
     } else if (m_playing) {
         emit pauseRequested();
     } else if (m_run.acceptsActs()) {
         m_player.setPlaying();
+    }
+}
+
+/// Returns true while the reader makes the choices. The large buttons then take and undo a choice,
+/// because playback or a return to the lesson would end the attempt.
+bool LessonColumn::isStepping() const
+{
+    return m_player.phase() == LessonPlayer::Phase::Trying && m_run.stepper().isActive();
+}
+
+bool LessonColumn::hasChoiceToUndo() const
+{
+    if (!isStepping() || !m_run.trace()) {
+        return false;
+    }
+    for (auto id = m_run.eventCount(); id > m_player.machine().lessonEnd().event.value; --id) {
+        if ((*m_run.trace())[EventId(id)].kind == trace::Kind::Act) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void LessonColumn::goBack()
+{
+    if (hasChoiceToUndo()) {
+        m_run.session().undo();
+        m_run.pollSoon();
+    } else {
+        m_player.goBack();
     }
 }
 
@@ -230,6 +268,8 @@ void LessonColumn::handleContinue()
 {
     if (m_player.phase() != LessonPlayer::Phase::Over) {
         goForward();
+    } else if (const auto task = m_player.machine().awaitedTask()) {
+        m_player.followLink("task " + std::to_string(*task));
     } else if (m_lesson.nextPath.isEmpty()) {
         leaveLesson(m_player, m_run);
     } else {
@@ -277,7 +317,11 @@ void LessonColumn::refreshButtons()
     for (auto* key : m_numbers) {
         key->setEnabled(phase == LessonPlayer::Phase::Asking);
     }
-    if (over) {
+    const bool awaitsTask = over && m_player.machine().awaitedTask();
+    if (awaitsTask || isStepping()) {
+        m_continue->setText(awaitsTask ? tr("Start the task  ⏎") : tr("Take the choice  ⏎"));
+        m_continue->setToolTip({});
+    } else if (over) {
         m_continue->setText(hasNext ? tr("Next lesson  ⏎") : tr("Explore freely"));
         m_continue->setToolTip(plainTooltip(m_lesson.nextTitle));
     } else if (tries && !m_player.isInTransition()) {
@@ -290,12 +334,14 @@ void LessonColumn::refreshButtons()
     }
     m_back->setEnabled(over || tries || m_player.stopIndex() > 0
                        || phase == LessonPlayer::Phase::Moving);
-    m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
+    const bool undoes = hasChoiceToUndo();
+    m_back->setText(undoes ? tr("Undo") : tr("←  Back"));
+    m_back->setToolTip(tries && !undoes ? tr("Back to the lesson") : QString());
     m_automatic->setChecked(m_player.isAutoplay());
     m_automatic->setVisible(!over && !tries);
-    m_next->setText(over ? tr("Resume") : tr("Next lesson"));
-    m_next->setVisible(over ? m_run.acceptsActs() : m_player.hasEnded() && hasNext);
-    m_explore->setVisible(!over || hasNext); // otherwise the large button does that
+    m_next->setText(over && !awaitsTask ? tr("Resume") : tr("Next lesson"));
+    m_next->setVisible(over && !awaitsTask ? m_run.acceptsActs() : m_player.hasEnded() && hasNext);
+    m_explore->setVisible(!over || hasNext || awaitsTask); // otherwise the large button does that
     m_continue->setProgress(m_player.readingProgress());
 }
 
@@ -343,6 +389,9 @@ void LessonColumn::showRequests(const QStringList& labels)
         made->setProperty("offer", true);
         connect(made, &QPushButton::clicked, this, [this, index = buttons.size()] {
             m_player.followLink("taskButton " + std::to_string(index));
+            if (isStepping()) {
+                takeFocus(); // Enter must not repeat the request
+            }
         });
         buttons.push_back(made);
     }
@@ -396,6 +445,8 @@ void LessonColumn::followLink(const QString& link)
         emit eventRequested(m_player.currentStop()->at);
     } else if (link == QStringLiteral("start")) {
         emit restartRequested();
+    } else if (link == QStringLiteral("lesson")) {
+        m_player.goBack();
     } else if (link == QStringLiteral("twin")) {
         emit twinRequested();
     } else {
@@ -454,7 +505,7 @@ void LessonColumn::keyPressEvent(QKeyEvent* event)
     } else if (key == Qt::Key_Space || key == Qt::Key_Right) {
         goForward();
     } else if (key == Qt::Key_Left) {
-        m_player.goBack();
+        goBack();
     } else {
         QFrame::keyPressEvent(event);
     }

@@ -42,7 +42,7 @@ public:
     void setPlaying(bool playing);
 
     /// Continues the lesson, as Space does. Outside the lesson's script, it plays or pauses the
-    /// run.
+    /// run, or takes the selected choice of manual stepping.
     void goForward();
 
     /// Gives the keyboard focus to the widget that the user is likely to need next.
@@ -55,6 +55,7 @@ signals:
     void restartRequested();
     void twinRequested();
     void pauseRequested();
+    void choiceRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -86,6 +87,9 @@ private:
     void announceText(const QString& text);
     void arrange();
     void handleContinue();
+    void goBack();
+    [[nodiscard]] bool isStepping() const;
+    [[nodiscard]] bool hasChoiceToUndo() const;
     void followLink(const QString& link);
     [[nodiscard]] QString emphasised(const QString& text) const;
 

@@ -181,6 +181,7 @@ QStringList WindowCommands::synonymsOf(const QString& id)
                                            {"slowLink", tr("latency, delay, packet loss")},
                                            {"repair", tr("heal, recover")},
                                            {"traffic", tr("load, workload")},
+                                           {"chinese", tr("language, Chinese")},
                                            {"fork", tr("new branch")},
                                            {"compare", tr("diff")},
                                            {"find", tr("fuzz, model checking, counterexample")},

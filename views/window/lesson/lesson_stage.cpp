@@ -82,6 +82,8 @@ void LessonStage::connectLesson()
         m_shared.playback.pause();
     };
     connect(m_panel, &pages::lesson::LessonColumn::pauseRequested, this, pause);
+    connect(m_panel, &pages::lesson::LessonColumn::choiceRequested, &transport,
+            &common::run::PlaybackController::takeSelectedStep);
     connect(&m_player, &LessonPlayer::playRequested, &transport,
             &common::run::PlaybackController::play);
     connect(&m_player, &LessonPlayer::pauseRequested, &transport,

@@ -32,6 +32,21 @@ SourcePtr sourceOfSimulated(RestoredBranch& branch, std::shared_ptr<StateFinder>
         SimulatedSource::InheritedState{{}, inherited, answers, std::move(finder)});
 }
 
+void restoreJoinedActs(BranchState& track, const scenario::parser::Plan& plan,
+                       std::size_t inherited)
+{
+    const auto joined = readMetadata(plan.scenario.text).joinedActs;
+    for (std::size_t i = 0; i < plan.interventions.size(); ++i) {
+        const auto& when = plan.interventions[i].line.when;
+        const EventId event(when ? when->event.value + 1 : 0);
+        if (joined.contains(event) && i < inherited) {
+            track.inheritedJoinedActs.push_back(event);
+        } else if (joined.contains(event) && i > inherited) {
+            track.joinedActs.insert(i - inherited + 1);
+        }
+    }
+}
+
 /// Interpolates between the steps whose times the session has stored.
 Instant estimatedTimeOf(const SessionMetadata& marks, EventId event)
 {
@@ -164,6 +179,7 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
         const auto inherited = countActsBefore(acts, forkedAt);
         track.isCreatedByAct =
             track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
+        restoreJoinedActs(track, *plan, inherited);
         if (saved.current) {
             tree.branches.setCurrent(track);
             const auto marked = readMetadata(plan->scenario.text).opensAt;

@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/sim/client_contacts.h"
 #include "engine/sim/client_port.h"
+#include "engine/trace/measured.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -218,8 +219,7 @@ void Clients::performEffects(const ClientPort& port, Slot slot)
                 Event event{state.lastSend, now, self, late->silent, Kind::Note};
                 event.request = late->request;
                 event.payload = node::makePayload(
-                    node::Text{fmt::format("no answer from {} for {}", port.nameOf(late->silent),
-                                           lightcone::toText(late->waited))});
+                    node::Text{trace::timeoutNoteText(port.nameOf(late->silent), late->waited)});
                 return event;
             });
         } else if (auto* renewed = std::get_if<node::Client::Renewed>(&effect)) {

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-/// What real nodes measure in addition to their steps: process pauses, and the age of requests.
+/// What real nodes measure in addition to their steps: process pauses, the age of requests, and the
+/// length of attempts.
 namespace lightcone::trace {
 
 /// The detail of a Pause that was not injected: the node noticed afterwards that it had not been
@@ -46,6 +47,37 @@ inline std::optional<Instant> requestStartOf(const Event& event)
         return std::nullopt;
     }
     return event.at - std::min(*age, event.at.time_since_epoch());
+}
+
+constexpr std::string_view timeoutPrefix = "no answer from ";
+constexpr std::string_view timeoutInfix = " for ";
+
+/// Returns the text of a client's Note that ends an attempt without a response.
+inline std::string timeoutNoteText(std::string_view node, Duration waited)
+{
+    return std::string(timeoutPrefix)
+        .append(node)
+        .append(timeoutInfix)
+        .append(lightcone::toText(waited));
+}
+
+/// For a Note made by timeoutNoteText(), returns when the attempt began, clamped to the start of
+/// the run. Returns nullopt for other events.
+inline std::optional<Instant> attemptStartOf(const Event& event)
+{
+    if (event.kind != Kind::Note || !isClient(event.node) || !event.peer) {
+        return std::nullopt;
+    }
+    const auto text = textOf(event);
+    const auto infix = text.rfind(timeoutInfix);
+    if (!text.starts_with(timeoutPrefix) || infix == std::string::npos) {
+        return std::nullopt;
+    }
+    const auto waited = parseDuration(std::string_view(text).substr(infix + timeoutInfix.size()));
+    if (!waited || *waited < Duration::zero()) {
+        return std::nullopt;
+    }
+    return event.at - std::min(*waited, event.at.time_since_epoch());
 }
 
 } // namespace lightcone::trace

@@ -1,6 +1,8 @@
 /// The path of a request through the tries of its client.
 
 #include "engine/analysis/requests/path_builder.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/measured.h"
 #include "engine/trace/request_index.h"
 
 namespace lightcone::analysis::requests {
@@ -169,6 +171,12 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
             path.segments.push_back(std::move(*pathSegment));
         }
     }
+    for (const auto id : exchange) {
+        const auto from = trace::attemptStartOf(trace[id]);
+        if (from && !trace::capabilitiesOf(trace.about()).seesStart) {
+            addUnansweredAttempt(path, id, *from);
+        }
+    }
     m_stepsLeft = maxSteps;
     if (request.outcome == Outcome::Unknown) {
         path.failure = whyUnanswered(path.segments);
@@ -181,6 +189,48 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
         }
     }
     return path;
+}
+
+/// The explorer's own client reports which node it asked. If that node was down or paused, the time
+/// of the attempt that has no other cause is a wait for that node.
+void PathBuilder::addUnansweredAttempt(CriticalPath& path, EventId timeout, Instant from) const
+{
+    const auto& note = m_inputs.trace[timeout];
+    const auto crashes =
+        m_inputs.conditions.during(from, note.at, FaultCondition::Kind::Down, note.peer);
+    const auto stops = !crashes.empty()
+        ? crashes
+        : m_inputs.conditions.during(from, note.at, FaultCondition::Kind::Paused, note.peer);
+    if (stops.empty()) {
+        return;
+    }
+    const auto& stop = stops.front();
+    const auto kind = crashes.empty() ? RootCause::Kind::Paused : RootCause::Kind::Down;
+    PathSegment silence{
+        PathSegment::Kind::Silence, note.node, note.peer, timeout,
+        prependWait({.node = note.node, .needed = 1, .peers = {note.peer}, .step = timeout},
+                    causeOf({kind, note.peer, {}, stop.fault, stop.event}))};
+    silence.isOfFailedTry = true;
+    std::vector<PathSegment> segments;
+    const auto append = [&](PathSegment segment, Instant begin, Instant end) {
+        segment.from = begin;
+        segment.to = end;
+        if (begin < end) {
+            segments.push_back(std::move(segment));
+        }
+    };
+    for (const auto& each : path.segments) {
+        const auto begin = std::max({each.from, from, stop.from});
+        const auto end = std::min(each.to, note.at);
+        if (begin >= end || hasRootCauses(each.cause)) {
+            segments.push_back(each);
+            continue;
+        }
+        append(each, each.from, begin);
+        append(silence, begin, end);
+        append(each, end, each.to);
+    }
+    path.segments = std::move(segments);
 }
 
 void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each,

@@ -108,6 +108,7 @@ private:
     void attributeCpuWait(PartialPath&, NodeId, EventId marked);
     void attributeDiskWait(PartialPath&, EventId send);
     void addPauses(PartialPath&, NodeId) const;
+    void addUnansweredAttempt(CriticalPath&, EventId timeout, Instant from) const;
     void addCrash(PartialPath&, NodeId, Instant since, EventId after) const;
     [[nodiscard]] Wait waitOf(const NodeSubject&, const Mark&) const;
     [[nodiscard]] PeerWait peerWaitOf(const NodeSubject&, Entries) const;

@@ -209,9 +209,12 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
         endRequest(request, id, event);
         return &request;
     }
-    if (isOfClient && event.kind == Kind::Send) {
+    // An attempt that no real node has read has no Send.
+    const auto attempt = m_source.seesStart ? std::nullopt : trace::attemptStartOf(event);
+    const bool isUnread = attempt && (request.tries == 0 || request.triedAt < *attempt);
+    if (isUnread || (isOfClient && event.kind == Kind::Send)) {
         ++request.tries;
-        request.triedAt = event.at;
+        request.triedAt = attempt.value_or(event.at);
         if (!m_source.seesStart && request.tries > 1) { // This much stays known if it is abandoned.
             observeWait(request, request.submittedAt, event.at);
         }

@@ -30,18 +30,22 @@ RequestId ClusterMirror::displayedRequestId(RequestId request) const
     return first == m_firstIds.end() ? request : RequestId{first->second, request.sequence};
 }
 
-/// A client is not observed, so its Request stands where a node first receives it, and a note tells
-/// of an earlier beginning. Returns the event of the message that carried it.
-EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body,
-                                           Duration timeLeft, Duration age, trace::EventSink* sink)
+bool ClusterMirror::hasFinished(RequestId id) const
+{
+    const auto finished = m_finished.find(id.client);
+    return finished != m_finished.end() && id.sequence <= finished->second.sequence
+        && !m_operations.contains(id);
+}
+
+/// A client is not observed, so its Request stands where its first attempt becomes known, and a
+/// note gives an earlier beginning. Returns the Request event, unless the operation has finished.
+EventId ClusterMirror::recordOperation(NodeId at, RequestId id, const node::PayloadPtr& body,
+                                       Duration timeLeft, Duration age, trace::EventSink* sink)
 {
     age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
     bool isAgeNews = age > Duration::zero();
     EventId cause{};
-    const auto finished = m_finished.find(id.client);
-    const bool over = finished != m_finished.end() && id.sequence <= finished->second.sequence
-        && !m_operations.contains(id);
-    if (!over) {
+    if (!hasFinished(id)) {
         if (m_operations.size() >= maxOperations && !m_operations.contains(id)) {
             cancelTimeout(*m_operations.begin());
             m_operations.erase(m_operations.begin());
@@ -75,6 +79,14 @@ EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::
             return event;
         });
     }
+    return cause;
+}
+
+/// Returns the event of the message that carried the request to the node.
+EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body,
+                                           Duration timeLeft, Duration age, trace::EventSink* sink)
+{
+    const auto cause = recordOperation(at, id, body, timeLeft, age, sink);
     return record(sink, [&] {
         Event event{cause, m_now, id.client, at, Kind::Send};
         event.detail = static_cast<std::uint8_t>(Channel::Request);
@@ -234,6 +246,25 @@ void ClusterMirror::applyInput(const RequestTimedOut& gaveUp, trace::EventSink* 
         recordNote({}, operation->second.act, "no node could be asked", sink);
         closeOperation(operation);
     }
+}
+
+void ClusterMirror::applyInput(const UnansweredAttempt& attempt, trace::EventSink* sink)
+{
+    const auto id = attempt.request;
+    const auto body =
+        m_plan->protocol->payload(node::PayloadRole::Request, BytesView(attempt.body));
+    if (!body || !isClient(id.client) || find(attempt.node) == nullptr || hasFinished(id)) {
+        return;
+    }
+    const auto request =
+        recordOperation(attempt.node, id, *body, attempt.timeLeft, attempt.age, sink);
+    record(sink, [&] {
+        Event event{request, m_now, id.client, attempt.node, Kind::Note};
+        event.request = id;
+        event.payload = node::makePayload(
+            node::Text{trace::timeoutNoteText(m_plan->about.nameOf(attempt.node), attempt.waited)});
+        return event;
+    });
 }
 
 /// Each attempt was under way for an unknown time, so the earliest deadline is the most accurate.

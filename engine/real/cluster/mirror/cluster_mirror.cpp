@@ -99,6 +99,10 @@ void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
         return;
     }
     if (const auto* remark = std::get_if<Remarked>(&input.what)) {
+        if (const auto attempt = UnansweredAttempt::fromRemark(*remark)) {
+            applyInput(*attempt, sink);
+            return;
+        }
         if (const auto reported = trace::symptomNoteIn(remark->text)) {
             const auto before = m_symptoms;
             reported->applyTo(m_symptoms);

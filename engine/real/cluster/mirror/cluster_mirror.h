@@ -12,6 +12,7 @@
 #include "engine/node/protocol.h"
 #include "engine/real/cluster/mirror/hints.h"
 #include "engine/real/cluster/mirror/input.h"
+#include "engine/real/cluster/mirror/unanswered_attempt.h"
 #include "engine/real/cluster/wire/inputs.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/sim/actions.h"
@@ -330,6 +331,10 @@ private:
     // The operations of clients: clients.cpp
     Result<void> applyEntry(Member&, const cluster::RequestDeclined&, trace::EventSink*);
     void applyInput(const RequestTimedOut&, trace::EventSink*);
+    void applyInput(const UnansweredAttempt&, trace::EventSink*);
+    [[nodiscard]] bool hasFinished(RequestId) const;
+    EventId recordOperation(NodeId at, RequestId, const node::PayloadPtr&, Duration timeLeft,
+                            Duration age, trace::EventSink*);
     [[nodiscard]] Result<node::PayloadPtr> bodyOf(const Member&,
                                                   const cluster::RequestReceived&) const;
     EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration timeLeft,

@@ -100,6 +100,9 @@ public:
     /// nodes are idle.
     [[nodiscard]] Instant quietUntil(const ClusterMirror&, Duration now) const;
 
+    /// Converts a reading of the explorer's clock into the time of the inputs.
+    [[nodiscard]] Instant inputTimeOf(Duration now) const { return m_clock.now(now); }
+
     [[nodiscard]] std::size_t pendingCount() const;
 
     /// Returns true once all inputs from before the explorer connected have been consumed.

@@ -175,7 +175,8 @@ std::vector<LiveSource::AddedRule>::iterator LiveSource::ruleOf(const std::strin
 void LiveSource::injectFault(NodeCommand command, const std::string& line)
 {
     if (auto* add = std::get_if<faults::network::AddRule>(&command.fault)) {
-        const auto id = fmt::format("explorer {} rule {}", m_client.self().value, m_ids + 1);
+        const auto id =
+            fmt::format("explorer {} rule {}", m_clients.front().machine.self().value, m_ids + 1);
         m_rules.push_back({std::exchange(add->name, id), id, line, m_cluster.monitor->round()});
     } else if (auto* remove = std::get_if<faults::network::RemoveRule>(&command.fault)) {
         const auto found = ruleOf(remove->rule);
@@ -212,38 +213,52 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
 void LiveSource::performRequest(const NodeCommand& command, const std::string& line)
 {
     node::Client::Effects effects;
-    const auto request =
-        m_client.submit(Instant(realTime()), command.request, command.only, {}, effects);
+    const auto request = m_clients.front().machine.submit(Instant(realTime()), command.request,
+                                                          command.only, {}, effects);
     m_merge.add(mirror::UserActed{line, request, {}});
-    performClientEffects(effects);
+    performClientEffects(0, effects);
 }
 
-void LiveSource::performClientEffects(node::Client::Effects& effects)
+void LiveSource::performClientEffects(std::size_t index, node::Client::Effects& effects)
 {
     const Instant time(realTime());
+    auto& [client, begun, currentBody] = m_clients[index];
     for (const auto& effect : effects) {
-        if (std::holds_alternative<node::Client::Begin>(effect)) {
-            m_operationBegun = time;
+        if (const auto* begin = std::get_if<node::Client::Begin>(&effect)) {
+            begun = time;
+            currentBody = begin->body;
         } else if (const auto* transmit = std::get_if<node::Client::Transmit>(&effect)) {
-            if (const auto [client, sequence] = transmit->request; client != m_client.self()) {
-                m_merge.add(mirror::UserActed{{}, {m_client.self(), sequence}, client});
+            if (const auto [knownAs, sequence] = transmit->request; knownAs != client.self()) {
+                m_merge.add(mirror::UserActed{{}, {client.self(), sequence}, knownAs});
             }
             auto* connection = connectionOf(transmit->to);
             Bytes body;
             transmit->body->encode(body);
             if (connection != nullptr
                 && connection->submit({++m_ids, transmit->request, std::move(body)},
-                                      m_client.timeLeft(time), time - m_operationBegun)) {
-                m_pending[m_ids] = {{}, transmit->to, transmit->request};
+                                      client.timeLeft(time), time - begun)) {
+                m_pending[m_ids] = {{}, transmit->to, transmit->request, index};
             } else {
-                m_client.onUnsent(transmit->request);
+                client.onUnsent(transmit->request);
             }
+        } else if (const auto* late = std::get_if<node::Client::TimedOut>(&effect);
+                   late != nullptr && !m_polled) {
+            const auto current = client.current();
+            const bool continues = current && current->sequence == late->request.sequence;
+            mirror::UnansweredAttempt attempt{
+                late->request, late->silent, {},
+                late->waited,  time - begun, continues ? client.timeLeft(time) : Duration{}};
+            currentBody->encode(attempt.body);
+            m_attempts.emplace_back(m_merge.inputTimeOf(time.time_since_epoch()),
+                                    std::move(attempt));
         } else if (const auto* finish = std::get_if<node::Client::Finish>(&effect)) {
             if (finish->answer == node::Answer::Unknown && !finish->by) {
                 m_merge.add(mirror::RequestTimedOut{finish->request});
             }
+            m_lastResponder = finish->answer == node::Answer::Done ? finish->by : m_lastResponder;
             std::erase_if(m_pending, [&](const auto& each) {
-                return each.second.request.sequence == finish->request.sequence;
+                return each.second.client == index
+                    && each.second.request.sequence == finish->request.sequence;
             });
         }
     }
@@ -274,18 +289,40 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
     m_merge.add(mirror::UserActed{line, {}, {}});
 }
 
+/// Returns nullopt if the request must wait, because the traffic has no rate or all clients are
+/// busy.
+std::optional<std::size_t> LiveSource::idleTrafficClient()
+{
+    constexpr std::size_t maxClients = 256;
+    const auto limit = m_traffic.interval > Duration::zero() ? maxClients : 1;
+    for (std::size_t index = 0; index < limit; ++index) {
+        if (index == m_clients.size()) {
+            addClient();
+        }
+        if (m_clients[index].machine.open() == 0) {
+            return index;
+        }
+    }
+    return std::nullopt;
+}
+
 void LiveSource::tickClient()
 {
     const Instant time(realTime());
     node::Client::Effects effects;
-    if (const auto due = m_client.due(); due && *due <= time) {
-        m_client.onDue(time, effects);
+    for (std::size_t index = 0; index < m_clients.size(); ++index) {
+        if (const auto due = m_clients[index].machine.due(); due && *due <= time) {
+            m_clients[index].machine.onDue(time, effects);
+            performClientEffects(index, effects);
+        }
     }
-    if (time < m_traffic.end && time >= m_traffic.next && m_client.open() == 0) {
+    const bool isDue = time < m_traffic.end && time >= m_traffic.next;
+    if (const auto index = isDue ? idleTrafficClient() : std::nullopt) {
         m_traffic.next = std::max(m_traffic.next + m_traffic.interval, time);
-        m_client.submit(time, m_traffic.workload->body(m_traffic.sent++), {}, {}, effects);
+        m_clients[*index].machine.submit(time, m_traffic.workload->body(m_traffic.sent++), {}, {},
+                                         effects);
+        performClientEffects(*index, effects);
     }
-    performClientEffects(effects);
 }
 
 /// Handles an answer to one of our commands; false if the message is something else.
@@ -328,9 +365,9 @@ bool LiveSource::handleResponse(NodeId from, const NodeMessage& word)
     }
     if (body) {
         node::Client::Effects effects;
-        m_client.onReply(Instant(realTime()), from, pending->request, replied->answer, *body,
-                         effects);
-        performClientEffects(effects);
+        m_clients[pending->client].machine.onReply(Instant(realTime()), from, pending->request,
+                                                   replied->answer, *body, effects);
+        performClientEffects(pending->client, effects);
     }
     return true;
 }

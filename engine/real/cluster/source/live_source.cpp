@@ -143,9 +143,8 @@ LiveSource::LiveSource(WatchedCluster cluster, std::shared_ptr<SocketLoop> loop)
     , m_loop(std::move(loop))
     , m_record(m_plan, m_cluster.connectPlan.watch, m_cluster.name)
     , m_merge(idsOf(*m_plan, false), realTime())
-    , m_client(newClient(), idsOf(*m_plan, true), clientSettingsOf(m_cluster), *m_plan->protocol,
-               newClient)
 {
+    addClient();
     begin();
 }
 
@@ -227,6 +226,23 @@ session::Source::BackgroundResult LiveSource::doBackgroundWork(bool hasForks)
             shortened || (rebuilt && !m_polled)};
 }
 
+void LiveSource::addClient()
+{
+    auto servers = idsOf(*m_plan, true);
+    std::ranges::rotate(servers, std::ranges::find(servers, m_lastResponder));
+    m_clients.push_back({node::Client(newClient(), std::move(servers), clientSettingsOf(m_cluster),
+                                      *m_plan->protocol, newClient)});
+}
+
+void LiveSource::recordAttemptsUntil(Instant reached)
+{
+    for (; !m_attempts.empty() && m_attempts.front().first <= reached; m_attempts.pop_front()) {
+        const auto& [at, attempt] = m_attempts.front();
+        m_record.applyInput({.at = std::max(at, m_record.newest().world().inputTime()),
+                             .what = attempt.toRemark()});
+    }
+}
+
 /// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
 bool LiveSource::applyReadyInputs()
 {
@@ -239,8 +255,12 @@ bool LiveSource::applyReadyInputs()
         }
         auto input = m_merge.next(m_record.newest().world(), time);
         if (!input) {
+            if (!m_merge.isRebuilding()) {
+                recordAttemptsUntil(m_merge.quietUntil(m_record.newest().world(), time));
+            }
             break;
         }
+        recordAttemptsUntil(input->at);
         const bool takesLong = m_record.isExpensive(*input);
         applyInput(*input, takesLong);
         m_whyFull = whyFull(m_record.newest());

@@ -123,6 +123,7 @@ private:
     [[nodiscard]] const mirror::ClusterMirror& world() const { return m_record.mirrored().world(); }
     [[nodiscard]] std::vector<session::LiveNode> nodes() const;
     bool applyReadyInputs();
+    void addClient();
     void applyInput(const mirror::Input&, bool takesLong);
     void disconnect();
     bool advanceHead(session::Playback&);
@@ -151,7 +152,9 @@ private:
     // live_commands.cpp
     void performRequest(const NodeCommand&, const std::string& line);
     void injectFault(NodeCommand, const std::string& line);
-    void performClientEffects(node::Client::Effects&);
+    void performClientEffects(std::size_t client, node::Client::Effects&);
+    [[nodiscard]] std::optional<std::size_t> idleTrafficClient();
+    void recordAttemptsUntil(Instant);
     void setLoad(const scenario::parser::Load&, const std::string& line);
     void tickClient();
     bool handleResponse(NodeId from, const NodeMessage&);
@@ -196,10 +199,18 @@ private:
     /// How long the last reconstruction of a state took.
     std::shared_ptr<std::atomic<Duration>> m_stateTime = std::make_shared<std::atomic<Duration>>();
 
-    node::Client m_client;
-    Instant m_operationBegun{}; ///< when m_client began its current operation
-    /// A load that the explorer generates. The explorer has a single client, so each request waits
-    /// for the response to the previous request.
+    struct OwnClient
+    {
+        node::Client machine;
+        Instant begun{}; ///< when the current operation began
+        node::PayloadPtr body{}; ///< of the current operation
+    };
+    /// The first client sends the user's requests. Traffic adds a client whenever all are busy.
+    std::vector<OwnClient> m_clients;
+    NodeId m_lastResponder{}; ///< the node that a new client asks first
+    /// Attempts that wait until the replay has reached the time of their timeout.
+    std::deque<std::pair<Instant, mirror::UnansweredAttempt>> m_attempts;
+    /// A load that the explorer generates.
     struct Traffic
     {
         node::WorkloadPtr workload{};
@@ -215,6 +226,7 @@ private:
         std::string line;
         NodeId node{}; ///< the node that got the command
         RequestId request{}; ///< set if the command is a request
+        std::size_t client = 0; ///< the index of the request's client
     };
     std::map<std::uint64_t, PendingCommand> m_pending; ///< commands awaiting a response, by id
 

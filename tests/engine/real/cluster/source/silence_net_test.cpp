@@ -1,3 +1,5 @@
+#include "engine/analysis/requests/request_analysis.h"
+#include "engine/trace/measured.h"
 #include "engine/trace/silence.h"
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/real/cluster/source/real_nodes.h"
@@ -70,6 +72,61 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
             .value();
     });
     EXPECT_TRUE(tells("Alarm: the cluster needs b1"));
+}
+
+TEST(OwnTraffic, KeepsItsRateAndRecordsItsWaitForADeadNode)
+{
+    using analysis::requests::RootCause;
+    Nodes nodes({"two_phase_commit", {}, true});
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
+    const auto last = [&] { return EventId(session->snapshot().branch().events); };
+    ASSERT_TRUE(
+        real::cluster::testing::eventually([&] { return !session->whyNot("load rate=20/s"); }));
+    ASSERT_TRUE(session->act("load rate=20/s", last()));
+    ASSERT_TRUE(comesToTell(*session, "Clients are served"));
+    const auto coordinator =
+        session->snapshot().branch().trace->about().names().find("tm1").value();
+    nodes.run([&] { nodes.cluster.stop(coordinator); });
+    // A single client would have one open request.
+    EXPECT_TRUE(real::cluster::testing::eventually([&] {
+        const auto branch = session->snapshot().branch();
+        std::set<RequestId> waiting;
+        trace::forEach(*branch.trace, EventId(1), EventId(branch.events),
+                       [&](EventId, const trace::Event& event) {
+                           if (trace::attemptStartOf(event) && event.peer == coordinator) {
+                               waiting.insert(event.request);
+                           }
+                       });
+        std::set<NodeId> clients;
+        for (const auto request : waiting) {
+            clients.insert(request.client);
+        }
+        return clients.size() >= 10;
+    }));
+    nodes.run([&] { nodes.cluster.start(coordinator); });
+    EXPECT_TRUE(real::cluster::testing::eventually([&] {
+        const auto branch = session->snapshot().branch();
+        const auto log = explain::episodes::episodeLogOf(branch.trace, branch.states,
+                                                         EventId(branch.events), {});
+        return std::ranges::any_of(log.stalls, [](const auto& stall) {
+            return !stall.open && stall.kind == analysis::stalls::StallKind::NoMember
+                && stall.requests.size() >= 10;
+        });
+    }));
+    const auto branch = session->snapshot().branch();
+    analysis::requests::RequestAnalysis model(*branch.trace);
+    model.readEvents(EventId(branch.events));
+    const auto& slowest =
+        *std::ranges::max_element(model.requests().all(), {}, [](const auto& each) {
+            return each.isOpen() ? Duration::zero() : each.latency();
+        });
+    Duration forCoordinator{};
+    for (const auto& segment : model.pathOf(slowest, branch.now).segments) {
+        const bool isDown = hasRootCauses(segment.cause)
+            && segment.cause->rootCauses.front().kind == RootCause::Kind::Down;
+        forCoordinator += isDown ? segment.length() : Duration::zero();
+    }
+    EXPECT_GT(forCoordinator, slowest.latency() / 2);
 }
 
 TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)

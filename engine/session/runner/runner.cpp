@@ -325,12 +325,16 @@ Result<void> ScenarioRunner::intervene(scenario::parser::PlannedLine line, const
     }
     line.line.when =
         scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event, later, at};
-    auto interventions = *m_interventions;
-    interventions.resize(m_nextIntervention);
-    interventions.push_back(std::move(line));
-    m_nextIntervention = interventions.size();
-    m_interventions = std::make_shared<const std::vector<scenario::parser::PlannedLine>>(
-        std::move(interventions));
+    auto interventions = m_interventions.use_count() == 1 ? m_appendable.lock() : nullptr;
+    if (interventions != m_interventions) {
+        interventions =
+            std::make_shared<std::vector<scenario::parser::PlannedLine>>(*m_interventions);
+    }
+    interventions->resize(m_nextIntervention);
+    interventions->push_back(std::move(line));
+    m_nextIntervention = interventions->size();
+    m_appendable = interventions;
+    m_interventions = std::move(interventions);
     m_interpreter.setStopped(false);
     onNewEvents(output);
     return {};

@@ -184,6 +184,9 @@ private:
     scenario::parser::NamedNodes m_named;
     bool m_awaitsBoots = false; ///< true while an act needs nodes that have not started yet
 
+    /// m_interventions, if intervene() has created that list. While no other run or view shares the
+    /// list, intervene() appends to it instead of copying it.
+    std::weak_ptr<std::vector<scenario::parser::PlannedLine>> m_appendable;
     Interventions m_interventions;
     std::size_t m_nextIntervention = 0;
     boost::container::small_vector<bool, 16> m_paused;

@@ -106,6 +106,9 @@ struct TopologyLayout
     std::map<NodeId, Rect> clients;
     Rect sharedClientCard{}; ///< a single card for all clients, if there are too many
     std::uint64_t sharedClientCount = 0;
+    /// If the clients are drawn in their regions, maps each client to the first one of its region.
+    /// Each region then has a tag instead of sharedClientCard.
+    std::map<NodeId, NodeId> clientTags{};
     double scale = 1; ///< the scale of fonts, including the zoom
     /// Maps each member that shares a card to the card's first member. Only the first member is in
     /// `nodes`.

@@ -129,7 +129,7 @@ LinkCanvas::LinkCanvas(Drawing& theDrawing, const CardContext& theContext,
     for (const auto& [id, rect] : layout.clients) {
         occupied.push_back(rect.grown(-2));
         occupied.back().height += sides.contains(id) ? 15 : 0;
-        if (layout.sharedClientCount > 0) {
+        if (layout.sharedClientCount > 0 && layout.clientTags.empty()) {
             break;
         }
     }
@@ -139,6 +139,9 @@ NodeId LinkCanvas::representativeOf(NodeId node) const
 {
     if (const auto shared = layout.folded.find(node); shared != layout.folded.end()) {
         return shared->second;
+    }
+    if (const auto tag = layout.clientTags.find(node); tag != layout.clientTags.end()) {
+        return tag->second;
     }
     return isClient(node) && layout.sharedClientCount > 0 ? layout.clients.begin()->first : node;
 }

@@ -85,6 +85,34 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
     drawing.add(std::move(text), target);
 }
 
+void drawClientTags(Drawing& drawing, const CardContext& context, const TopologyLayout& layout)
+{
+    std::map<NodeId, std::uint64_t> counts;
+    for (const auto& [client, first] : layout.clientTags) {
+        ++counts[first];
+    }
+    for (const auto& [first, count] : counts) {
+        const auto& rect = layout.clients.at(first);
+        const auto target = count > 1 ? HitTarget{HitTarget::Kind::Bundle, {}, first, {}, count}
+                                      : HitTarget{HitTarget::Kind::Node, {}, first};
+        const auto name = count > 1
+            ? fillPlaceholders(context.options.vocabulary.clients, {withThousandsSeparators(count)})
+            : context.about.nameOf(first);
+        drawing.add(
+            RectItem{rect, rect.height / 2, {ColorRole::Panel}, true, {ColorRole::Faint, 1}, true},
+            target);
+        drawing.add(fitText(context.measure,
+                            {{rect.centre().x, rect.y + 11},
+                             name,
+                             ColorRole::Text,
+                             10.5,
+                             Typeface::Ui,
+                             Align::Centre},
+                            rect.width - 4),
+                    target);
+    }
+}
+
 } // namespace
 
 ClientOperations clientOperationsAt(const trace::Trace* trace, EventId at,
@@ -131,6 +159,10 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
                  const trace::Trace* trace, const ClientOperations& exchanges,
                  const SideByNode& sides)
 {
+    if (!layout.clientTags.empty()) {
+        drawClientTags(drawing, context, layout);
+        return;
+    }
     const auto& words = context.options.vocabulary;
     for (const auto& [client, rect] : layout.clients) {
         MessageLabel asked;

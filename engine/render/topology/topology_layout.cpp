@@ -2,6 +2,7 @@
 #include "engine/render/topology/topology_arrange.h"
 #include "engine/render/topology/topology_card.h"
 #include "engine/render/topology/topology_fold.h"
+#include "engine/render/topology/topology_regions.h"
 #include "engine/trace/card_evaluator.h"
 
 #include <algorithm>
@@ -133,11 +134,15 @@ struct StageAreas
     bool isWide = false;
 };
 
-StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
+Rect wholeAreaOf(const TopologyOptions& options)
 {
     const double top = options.title.empty() ? 16 : options.subtitle.empty() ? 40 : 56;
-    const Rect all{16, top, std::max(40.0, options.width - 32),
-                   std::max(40.0, options.height - top - 16)};
+    return {16, top, std::max(40.0, options.width - 32), std::max(40.0, options.height - top - 16)};
+}
+
+StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
+{
+    const auto all = wholeAreaOf(options);
     const bool isRing = cast.rows.empty();
     if (!stagingOf(options.vocabulary).shows("clients")) {
         return {all.grown(-8), {}, isWideStage(options)};
@@ -203,6 +208,7 @@ struct CardArrangement
 {
     CardSize size = CardSize::Small;
     CardRects rects{};
+    bool hasClientsInRegions = false;
 };
 
 /// A lesson's card has no line for facts that it hides, and has room for its gauges.
@@ -260,6 +266,24 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
         place.y = area.y + above + (lines > 1 ? place.y * step : spare / 2);
     }
     return places;
+}
+
+/// Without a strip for the clients. A heading must be wide enough for their tag and the name.
+std::optional<CardArrangement> seatWithClientsInRegions(const MemberRows& cast,
+                                                        const TopologyOptions& options)
+{
+    constexpr double narrowest = 112;
+    auto area = wholeAreaOf(options);
+    area.x += stageCorner;
+    area.width -= stageCorner;
+    for (auto choice : std::span(cardChoices).subspan(1)) {
+        choice.extent.width = std::max(choice.extent.width, narrowest);
+        choice.narrowest = narrowest;
+        if (auto places = layOutInRegions(cast, area, staged(choice, options))) {
+            return CardArrangement{choice.size, std::move(*places), true};
+        }
+    }
+    return std::nullopt;
 }
 
 CardArrangement seat(const MemberRows& cast, const StageAreas& ground,
@@ -399,8 +423,12 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
         scale = tried;
         placed.options = inUnits(options, scale);
         ground = stageAreasOf(cast, placed.options);
-        arrangement =
-            cast.members.empty() ? CardArrangement{CardSize::Large} : seat(cast, ground, options);
+        const auto inRegions = hasClientsInRegions(about, options)
+            ? seatWithClientsInRegions(cast, placed.options)
+            : std::nullopt;
+        arrangement = inRegions    ? *inRegions
+            : cast.members.empty() ? CardArrangement{CardSize::Large}
+                                   : seat(cast, ground, options);
         if (arrangement.size == CardSize::Large) {
             break;
         }
@@ -413,10 +441,14 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
         placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
                                                     rect.height};
     }
-    if (const auto clients = clientsIn(about, state, options); !clients.empty()) {
+    const auto clients = clientsIn(about, state, options);
+    if (!clients.empty() && !arrangement.hasClientsInRegions) {
         layOutClients(placed.layout, ground, clients);
     }
     movePerson(placed.layout, placed.options);
+    if (arrangement.hasClientsInRegions) {
+        layOutClientsInRegions(placed.layout, about, clients);
+    }
     const auto zoom = within(options.zoom.factor, options.zoom.centre);
     placed.factor = scale * zoom.factor;
     placed.offset = zoom.toViewport({}, options.width, options.height);

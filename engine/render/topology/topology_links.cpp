@@ -181,6 +181,9 @@ private:
 
     void ofClients(const ClientOperations& exchanges)
     {
+        if (!m_canvas.layout.clientTags.empty()) {
+            return; // lines from each region's clients would hide the links between the members
+        }
         for (const auto& [client, exchange] : exchanges) {
             if (exchange.asked) {
                 addDataPath(client, exchange.asked);

@@ -157,6 +157,8 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
         run.goTo(time);
         run.expectReadable();
         EXPECT_THAT(allTexts(run.nodes()), testing::IsSupersetOf({"eu ▾", "us ▾", "asia ▾"}));
+        EXPECT_THAT(allTexts(run.nodes()),
+                    Contains(ContainsRegex("^([0-9]+ clients|c[0-9]+)$")).Times(3));
     }
 }
 

@@ -55,7 +55,7 @@ public:
     {
         const explain::incidents::OutlineFigures figures(
             m_figures, session::RunPrefix::from(m_run.recording), progress);
-        const auto entries = figures.entriesFrom(m_source.first);
+        const auto entries = figures.entriesIn(m_source.first, episodeLog.last);
         std::vector<Episode> episodes;
         for (const auto& entry : entries) {
             if (const auto* episode = std::get_if<Episode>(&entry)) {
@@ -190,7 +190,7 @@ private:
                                          Instant from) const
     {
         render::OverviewOptions options{.now = episodeLog.now, .vocabulary = m_vocabulary};
-        showInOverview(episodeLog, m_about, options);
+        showInOverview(m_figures.episodeLog(), m_about, options);
         const auto height =
             130 + 34 * static_cast<double>(std::min<std::size_t>(m_about.members.size(), 10));
         return toSvg(render::drawOverview(m_run.recording.trace,
@@ -371,14 +371,18 @@ Result<std::string> report(const ExportSource& source, const Progress& progress)
     }
     const auto last = source.last ? source.last : EventId(run->trace().size());
     const auto from = source.first.value > 1 ? run->instantOf(source.first) : Instant{};
-    const explain::episodes::FigureBuilder figures(run->recording.trace, run->recording.states,
-                                                   last, run->instantOf(last),
-                                                   run->translations.pictures, progress);
+    const auto readUpTo = [&](EventId end) {
+        return explain::episodes::FigureBuilder(run->recording.trace, run->recording.states, end,
+                                                run->instantOf(end), run->translations.pictures,
+                                                progress);
+    };
+    // A range only selects the incidents. Their counts and repairs are those of the whole run.
+    const EventId end(run->trace().size());
+    const auto figures = readUpTo(end);
+    const auto story = last < end ? readUpTo(last).episodeLog() : figures.episodeLog();
     if (progress.cancelled()) {
         return fail("cancelled");
     }
-    auto story = figures.episodeLog();
-    story.episodes = figures.episodesFrom(source.first);
     ReportWriter writer(*run, figures, source, *palette);
     const auto body = writer.body(story, from, progress);
     return body ? html({writer.title(), {}, *body}, run->translations, source.resources) : body;

@@ -144,7 +144,7 @@ public:
         const auto& story = m_figures.episodeLog();
         const explain::incidents::OutlineFigures figures(
             m_figures, session::RunPrefix::from(m_run.recording), m_progress);
-        const auto all = figures.entriesFrom(EventId(m_run.from.value + 1));
+        const auto all = figures.entriesIn(EventId(m_run.from.value + 1));
         const auto begun = m_run.steps.front().at;
         // Scenes come in the order of their events, which need not be that of the episodes.
         std::vector<std::pair<EventId, std::size_t>> order{{m_run.steps.back().at, all.size()}};

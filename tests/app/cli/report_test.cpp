@@ -40,6 +40,17 @@ TEST_F(CliTest, AReportHasEachEpisodeWithItsPicturesAndEvidence)
         testing::AllOf(HasSubstr(">You crashed n3<time>"), HasSubstr("<title>Nodes</title>")));
 }
 
+TEST_F(CliTest, TheRangeOfAReportSelectsIncidentsButDoesNotCutThem)
+{
+    put("run.scenario",
+        "cluster two_phase_commit\nload rate=20/s\nat 1s crash tm1 for 2s\n"
+        "at 9s crash p1 for 1s\nat 12s stop\n");
+    const auto report = cli("export " + at("run.scenario") + " --to report --until 1.5s").out;
+    EXPECT_THAT(report, HasSubstr("<h2>No coordinator for 2 s"));
+    EXPECT_THAT(report, Not(HasSubstr("not repaired")));
+    EXPECT_THAT(report, Not(HasSubstr("You crashed p1")));
+}
+
 TEST_F(CliTest, AReportHasWhatOthersNeedToRepeatTheRun)
 {
     put("run.scenario",

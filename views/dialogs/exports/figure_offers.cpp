@@ -139,15 +139,13 @@ ExportOffer ExportOfferFactory::allEpisodesOffer() const
         tr("One diagram per episode. To export only one, select an episode or a request first."));
     offer.isCommon = offer.takesRange = true;
     offer.prepare = [*this](const ExportOptions& choice) {
-        RunCapture kept(m_run);
-        kept.now = choice.last < kept.last ? m_run.timeOf(choice.last) : kept.now;
-        kept.last = choice.last;
-        return figureJob(m_theme, kept, choice.format,
-                         [first = choice.first](const RunCapture& run, const Progress& progress) {
+        return figureJob(m_theme, RunCapture(m_run), choice.format,
+                         [first = choice.first, last = choice.last](const RunCapture& run,
+                                                                    const Progress& progress) {
                              const auto builder = run.read(progress);
                              const auto figures = run.outlineFigures(builder, progress);
                              FigureList all;
-                             for (const auto& each : figures.entriesFrom(first)) {
+                             for (const auto& each : figures.entriesIn(first, last)) {
                                  if (progress.cancelled()) {
                                      break;
                                  }

@@ -140,15 +140,6 @@ FigureBuilder::FigureBuilder(trace::TracePtr trace,
     m_episodeLog = m_finder.episodeLog(now);
 }
 
-std::vector<Episode> FigureBuilder::episodesFrom(EventId first) const
-{
-    auto all = m_episodeLog.episodes;
-    std::erase_if(all, [&](const Episode& each) {
-        return first.value > 1 && !each.open && each.to < (*m_trace)[first].at;
-    });
-    return all;
-}
-
 Figure FigureBuilder::figureFor(const Episode& episode) const
 {
     return figureOf(episode, m_finder, *m_trace, m_episodeLog.now, m_vocabulary);

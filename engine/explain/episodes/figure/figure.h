@@ -63,9 +63,6 @@ public:
     [[nodiscard]] const EpisodeFinder& finder() const { return m_finder; }
     [[nodiscard]] const render::Vocabulary& vocabulary() const { return m_vocabulary; }
 
-    /// Returns the episodes that did not end before `first`.
-    [[nodiscard]] std::vector<Episode> episodesFrom(EventId first) const;
-
     [[nodiscard]] Figure figureFor(const Episode&) const;
 
     /// Returns indices into EpisodeLog::episodes; see figuresByName().

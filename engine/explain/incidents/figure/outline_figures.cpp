@@ -30,14 +30,17 @@ OutlineFigures::OutlineFigures(const episodes::FigureBuilder& builder, session::
 {
 }
 
-std::vector<RunOutline::Entry> OutlineFigures::entriesFrom(EventId first) const
+std::vector<RunOutline::Entry> OutlineFigures::entriesIn(EventId first, EventId last) const
 {
     auto all = m_outline.entries;
     const auto from = first.value > 1 ? m_run.trace()[first].at : Instant::min();
+    const auto to =
+        last && last.value < m_run.trace().size() ? m_run.trace()[last].at : Instant::max();
     std::erase_if(all, [&](const RunOutline::Entry& each) {
         const auto* episode = std::get_if<Episode>(&each);
-        return episode != nullptr ? !episode->open && episode->to < from
-                                  : std::get<Incident>(each).coversUntil < from;
+        return episode != nullptr
+            ? (!episode->open && episode->to < from) || episode->from > to
+            : std::get<Incident>(each).coversUntil < from || std::get<Incident>(each).begins > to;
     });
     return all;
 }

@@ -20,8 +20,10 @@ public:
     /// tables incomplete.
     OutlineFigures(const episodes::FigureBuilder&, session::RunPrefix run, Progress = {});
 
-    /// Returns the entries that did not end before `first`.
-    [[nodiscard]] std::vector<RunOutline::Entry> entriesFrom(EventId first) const;
+    /// Returns the entries that overlap the events from `first` to `last`. Their values are those
+    /// of the whole run.
+    [[nodiscard]] std::vector<RunOutline::Entry> entriesIn(EventId first,
+                                                           EventId last = trace::newestEvent) const;
 
     [[nodiscard]] episodes::Figure figureFor(const RunOutline::Entry&) const;
 

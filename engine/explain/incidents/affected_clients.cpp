@@ -1,10 +1,32 @@
 #include "engine/explain/incidents/affected_clients.h"
 
 #include "engine/analysis/requests/write_outages.h"
+#include "engine/describe/text.h"
 
 #include <algorithm>
+#include <set>
 
 namespace lightcone::explain::incidents {
+namespace {
+
+/// Returns the keys of the requests, or nothing if one of them has no single key of its own.
+std::set<std::string> keysOfRequests(std::span<const analysis::requests::Request* const> requests,
+                                     const trace::Trace& trace)
+{
+    std::set<std::string> keys;
+    for (const auto* request : requests) {
+        const auto payload = request->begin ? trace[request->begin].payload : nullptr;
+        const auto body = payload ? payload->describe() : describe::Value();
+        const auto* key = body.exists() ? body.find("key") : nullptr;
+        if (key == nullptr) {
+            return {};
+        }
+        keys.insert(describe::brief(*key, trace.about().names()));
+    }
+    return keys;
+}
+
+} // namespace
 
 AffectedClients affectedClientsOf(const Incident& incident, const HarmedRequests& harmed,
                                   const analysis::requests::RequestAnalysis& facts)
@@ -39,9 +61,20 @@ AffectedClients affectedClientsOf(const Incident& incident, const HarmedRequests
             return {Kind::Region, region.name};
         }
     }
-    const bool sparesSome = std::ranges::any_of(
-        served, [&](const Request* each) { return each->latency() <= incident.range.slowAfter; });
-    return {sparesSome && incident.outages.empty() ? Kind::Some : Kind::Unspecified};
+    std::erase_if(served,
+                  [&](const Request* each) { return each->latency() > incident.range.slowAfter; });
+    if (served.empty() || !incident.outages.empty()) {
+        return {};
+    }
+    auto all = harmed.errors;
+    std::ranges::copy(harmed.slow, std::back_inserter(all));
+    const auto keys = keysOfRequests(all, facts.trace());
+    const auto spared = keysOfRequests(served, facts.trace());
+    // Keys that occur only once are disjoint by chance.
+    const bool isByKey = !keys.empty() && !spared.empty() && keys.size() < all.size()
+        && std::ranges::none_of(keys, [&](const auto& key) { return spared.contains(key); });
+    return isByKey ? AffectedClients{Kind::Keys, {}, {keys.begin(), keys.end()}}
+                   : AffectedClients{Kind::Some};
 }
 
 } // namespace lightcone::explain::incidents

@@ -92,9 +92,11 @@ struct AffectedClients
         Some, ///< there was no outage, and other requests succeeded in time
         Writes, ///< writes had an outage, and no read was harmed
         Region, ///< only the clients of one region had errors, and they had no success meanwhile
+        Keys, ///< requests for some keys were harmed, and only those for other keys were in time
     };
     Kind kind = Kind::Unspecified;
     std::string region{};
+    std::vector<std::string> keys{}; ///< sorted
     friend bool operator==(const AffectedClients&, const AffectedClients&) = default;
 };
 

@@ -109,9 +109,18 @@ private:
         using Kind = AffectedClients::Kind;
         const auto& affected = m_incident.affected;
         std::vector<std::string> sentences;
+        constexpr std::size_t maxKeys = 4;
         if (affected.kind == Kind::Writes) {
             sentences.push_back(timed("No write succeeded for {time}, but reads went on.",
                                       m_incident.impact.writeOutage));
+        } else if (affected.kind == Kind::Keys) {
+            sentences.push_back(
+                affected.keys.size() <= maxKeys
+                    ? formatPattern("Only requests for {keys} were affected.",
+                                    {{"keys", m_formatter.joinAsList(affected.keys)}})
+                    : formatPattern(
+                        "Only requests for {number} of the keys were affected.",
+                        {{"number", render::withThousandsSeparators(affected.keys.size())}}));
         } else if (affected.kind == Kind::Region) {
             sentences.push_back(
                 formatPattern("The clients in {region} were not served, and no others had errors.",
@@ -119,7 +128,6 @@ private:
         }
         for (const auto& group : m_incident.stalls) {
             // The keys of one blocked transaction matter, but not those of a long series.
-            constexpr std::size_t maxKeys = 4;
             if (!group.stall.keys.empty() && group.stall.keys.size() <= maxKeys) {
                 sentences.push_back(formatPattern(
                     "Locked keys: {keys}.", {{"keys", m_formatter.joinAsList(group.stall.keys)}}));

@@ -99,7 +99,7 @@ TEST_P(JourneyInEachProtocol, EnterAnswersARequest)
                 testing::Contains(HasSubstr(render::shortForm(response.text))));
 }
 
-TEST_P(JourneyInEachProtocol, FaultsUnderLoadAreListedAndRepaired)
+TEST_P(JourneyInEachProtocol, TheCardAndTheOverviewNameWhatFaultsPrevent)
 {
     using namespace std::chrono_literals;
     startNewRun(GetParam(), Start::UnderLoad);
@@ -107,17 +107,31 @@ TEST_P(JourneyInEachProtocol, FaultsUnderLoadAreListedAndRepaired)
     const auto& members = run().trace()->about().members;
     const auto first = q(members[0].name);
     const auto second = q(members[1].name);
+    const auto third = q(members[2].name);
     awaitRunTime(500ms);
     for (const auto& line : QStringList{"crash " + first, "cut " + first + " " + second,
-                                        "partition {" + second + "}"}) {
+                                        "partition {" + second + "} {" + third + "}"}) {
         runLine(line);
-        awaitRunTime(300ms);
+        awaitRunTime(100ms);
     }
+    awaitRunTime(1s);
     clickButtonAtOnce("Repair all");
     ASSERT_TRUE(waitUntil([this] { return bool(lastEventOf(trace::Kind::Restart)); }));
     EXPECT_TRUE(canvas().showsOverview());
-    EXPECT_TRUE(waitUntil([&] { return q(visibleText()).contains("crashed " + first); }))
-        << visibleText();
+    const std::map<std::string, std::pair<QString, const char*>> mechanisms{
+        {"raft", {"No majority", "no majority"}},
+        {"paxos", {"No quorum", "no quorum"}},
+        {"two_phase_commit", {"No coordinator", "no coordinator"}},
+        {"saga", {"No orchestrator", "no orchestrator"}},
+        {"replication", {"No primary", "no primary"}},
+        {"partitioning", {"No router", "no router"}},
+        {"load_balancer", {"No balancer", "no balancer"}}};
+    const auto headline = mechanisms.at(GetParam()).first;
+    const std::string label = mechanisms.at(GetParam()).second;
+    EXPECT_TRUE(waitUntil([&] { return q(visibleText()).contains(headline); })) << visibleText();
+    EXPECT_TRUE(waitUntil([&] {
+        return std::ranges::count(allTexts(canvas().renderedTimeline()->drawing), label) > 0;
+    })) << testing::PrintToString(allTexts(canvas().renderedTimeline()->drawing));
 }
 
 INSTANTIATE_TEST_SUITE_P(Shipped, JourneyInEachProtocol,
@@ -187,6 +201,27 @@ TEST_F(Journey, BackFromARequestReturnsToItsListRowAndTime)
     pressKeyOf("back");
     EXPECT_TRUE(table.isVisible() && table.hasFocus());
     EXPECT_TRUE(table.selectionModel()->isRowSelected(1));
+    EXPECT_EQ(run().cursor().instant(), time);
+}
+
+TEST_F(Journey, BackFromTheCardsRequestReturnsToTheCard)
+{
+    testing_support::perform(run(),
+                             "cluster raft nodes=3 clients=8\nload loop=open rate=10/s\nrun 1s\n"
+                             "crash n1\ncrash n2\nrun 1s\nrestart n1\nrun 2s");
+    const auto links = [this]() -> QLabel* {
+        const auto all = window().findChildren<QLabel*>("incidentLinks");
+        const auto shown = std::ranges::find_if(all, &QWidget::isVisible);
+        return shown != all.end() ? *shown : nullptr;
+    };
+    ASSERT_TRUE(
+        waitUntil([&] { return links() != nullptr && q(visibleText()).contains("Reruns"); }));
+    const auto time = run().cursor().instant();
+    QTest::mouseClick(links(), Qt::LeftButton, {}, {20, links()->height() / 2});
+    ASSERT_TRUE(waitUntil([this] { return run().selection().request() != nullptr; }));
+    pressKeyOf("back");
+    EXPECT_TRUE(waitUntil([&] { return links() != nullptr; }));
+    EXPECT_THAT(visibleText(), HasSubstr("No majority"));
     EXPECT_EQ(run().cursor().instant(), time);
 }
 
@@ -287,6 +322,9 @@ TEST_F(Journey, AFailoverOfRealNodesIsExportedFromAPausedView)
     nodes.stop(leader->id);
     EXPECT_TRUE(waitUntil([this] { return q(visibleText()).contains("took over"); }))
         << visibleText();
+    EXPECT_TRUE(waitUntil([this] {
+        return q(visibleText()).contains("Every request needs a leader");
+    })) << visibleText();
 
     pressKeyOf("stepBack");
     ASSERT_TRUE(waitUntil([this] { return run().trace()->size() > run().eventCount() + 20; }));

@@ -192,7 +192,10 @@ TEST_P(ShippedTask, IsSolvedByItsSolution)
         ASSERT_TRUE(testing_support::waitUntil([&] { return machine().isSolved(i); }))
             << visibleText();
         EXPECT_THAT(visibleText(), testing::HasSubstr("Solved"));
-        window().lesson().goBack();
+        if (i + 1 < tasks.size()) {
+            window().actions()["byHand"]->trigger();
+            ASSERT_TRUE(clickButtonWith("Back"));
+        }
     }
 }
 

@@ -1,9 +1,9 @@
 #include "views/pages/experiment/design_form.h"
 
 #include "engine/scenario/parser/named_nodes.h"
+#include "views/common/run/editing/setting_label.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/field_error.h"
-#include "views/common/run/setting_label.h"
 
 #include <QMenu>
 #include <QStandardItemModel>

@@ -3,9 +3,9 @@
 #include "engine/faults/actions/regions.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/scenario/parser/new_run.h"
+#include "views/common/run/editing/setting_label.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/protocol_translations.h"
-#include "views/common/run/setting_label.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>

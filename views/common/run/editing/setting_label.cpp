@@ -1,4 +1,4 @@
-#include "views/common/run/setting_label.h"
+#include "views/common/run/editing/setting_label.h"
 
 #include <QRegularExpression>
 

@@ -9,7 +9,7 @@ namespace lightcone::sim {
 std::uint64_t fingerprintOf(const Packet& packet)
 {
     return node::fingerprintOf(packet.from, packet.to, packet.channel, packet.answer,
-                               packet.requestAtNodes(), packet.payload);
+                               packet.requestAtNodes(), packet.timeLeft, packet.payload);
 }
 
 DetachedNode::DetachedNode(const Simulation& world, Slot place)

@@ -5966,7 +5966,7 @@
     </message>
     <message>
         <source>kill, stop a node, restart</source>
-        <translation>杀死, 宕机, 重启, kill, restart</translation>
+        <translation>杀死, 崩溃, 重启, kill, restart</translation>
     </message>
     <message>
         <source>freeze, suspend, garbage collection</source>

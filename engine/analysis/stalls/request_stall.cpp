@@ -187,20 +187,43 @@ private:
         return {found, sum};
     }
 
+    /// After a repair, a client may still wait for its timeout or back-off. The protocol no longer
+    /// stalls then, so a failed attempt counts only until one of its faults ends.
+    [[nodiscard]] Instant endOfCause(const PathSegment& segment) const
+    {
+        const auto lasts = [&](Instant at) {
+            return std::ranges::all_of(segment.cause->faults, [&](EventId fault) {
+                return m_analysis.trace()[fault].at > at
+                    || m_analysis.conditions().isActiveAt(fault, at);
+            });
+        };
+        if (!segment.isOfFailedTry || m_request.outcome != Outcome::Succeeded
+            || lasts(segment.to)) {
+            return segment.to;
+        }
+        auto low = segment.from;
+        for (auto high = segment.to; high - low > Duration(1);) {
+            const auto middle = low + (high - low) / 2;
+            (lasts(middle) ? low : high) = middle;
+        }
+        return low;
+    }
+
     /// Skips the time in which a fault stalled the whole cluster.
     void addSegment(const PathSegment& segment)
     {
         if (!segment.cause || segment.kind == PathSegment::Kind::ClientQueue) {
             return;
         }
+        const auto end = endOfCause(segment);
         auto from = segment.from;
-        for (const auto& each : m_cluster.during(segment.from, segment.to)) {
+        for (const auto& each : m_cluster.during(segment.from, end)) {
             if (isNamed(each) && !each.stall.cause.rootCauses.empty()) {
                 addInterval(*segment.cause, from, each.stall.from);
                 from = std::max(from, each.stall.to);
             }
         }
-        addInterval(*segment.cause, from, segment.to);
+        addInterval(*segment.cause, from, end);
     }
 
     void addInterval(const CauseChain& cause, Instant from, Instant to)

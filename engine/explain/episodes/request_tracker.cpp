@@ -302,7 +302,9 @@ void RequestTracker::handleRequestEnd(const Request& request, std::optional<Epis
         ? std::move(*failure)
         : episodeAt(EpisodeKind::Outage, type, request.end, request.ended, request.ended);
     if (type == EpisodeType::Slow) {
-        m_slow.push_back(request.ended);
+        if (request.ended > m_requests->endOfStartUpRequests()) {
+            m_slow.push_back(request.ended);
+        }
         episode.from = request.submittedAt;
         episode.event = request.begin;
         episode.evidence = {request.begin, request.end};

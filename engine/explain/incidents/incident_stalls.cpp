@@ -70,7 +70,7 @@ public:
             complete(group);
         }
         m_incident.isLedByStall = m_incident.worst > WorstImpact::Violation
-            && m_incident.worst != WorstImpact::StaleReads && explainsMostHarm();
+            && m_incident.worst != WorstImpact::StaleReads && outweighsUnexplainedHarm();
     }
 
 private:
@@ -126,7 +126,7 @@ private:
     }
 
     /// Pending requests are only sampled, and a wait for a free client has no stall of its own.
-    [[nodiscard]] bool explainsMostHarm() const
+    [[nodiscard]] bool outweighsUnexplainedHarm() const
     {
         auto rest = m_harmed;
         std::vector<std::uint32_t> explained;
@@ -170,7 +170,7 @@ private:
             const auto& request = m_all[number];
             lastSubmitted = std::max(lastSubmitted, request.submittedAt);
             haveAllSucceeded = haveAllSucceeded && request.outcome == Outcome::Succeeded;
-            if (isOfWholeCluster(stall) && request.tries > 1
+            if (stall.kind <= StallKind::Wait && request.tries > 1
                 && request.triedAt - stall.to > m_incident.range.slowAfter) {
                 group.retryDelay = std::max(group.retryDelay, request.triedAt - stall.to);
             }

@@ -10,6 +10,7 @@
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>
+#include <set>
 
 namespace lightcone::explain::incidents {
 
@@ -133,7 +134,8 @@ private:
                     "Locked keys: {keys}.", {{"keys", m_formatter.joinAsList(group.stall.keys)}}));
             }
         }
-        for (std::size_t i = 0; i < rows.size() && m_incident.isLedByStall; ++i) {
+        for (std::size_t i = 0;
+             i < rows.size() && m_incident.isLedByStall && affected.kind != Kind::Keys; ++i) {
             const auto& line = m_incident.lines[i];
             const auto& faults = m_incident.stalls.front().stall.cause.faults;
             if (line.keys.served > 0 && !line.isRepetition
@@ -171,18 +173,23 @@ private:
                                       const char* several) const
     {
         const auto& failures = m_about.card.pictures.failures;
-        const bool hasOneWord = !failures.empty()
-            && std::ranges::count(failures, failures.front().words, &node::WordsCard::words)
-                == std::ssize(failures);
+        std::set<std::string> words;
+        for (const auto& each : m_incident.breakdown.failures) {
+            if (each.outcome == analysis::requests::Outcome::Failed
+                && each.failure < failures.size()) {
+                words.insert(failures[each.failure].words);
+            }
+        }
+        const bool hasOneWord = words.size() == 1;
         return number == 0
             ? ""
             : formatPattern(
                 number == 1 ? one : several,
                 {{"number", render::withThousandsSeparators(number)},
                  {"failure",
-                  m_vocabulary.translate(
-                      hasOneWord ? analysis::requests::failureLabel(failures.front().words)
-                                 : "answered with a failure")},
+                  m_vocabulary.translate(hasOneWord
+                                             ? analysis::requests::failureLabel(*words.begin())
+                                             : "answered with a failure")},
                  {"time",
                   episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
     }

@@ -210,12 +210,15 @@ void Balancer::markNoBackend(node::Subject attempt, Out& out) const
         return;
     }
     constexpr std::size_t maxRead = 8; // only the oldest open requests are examined
-    out.infers(attempt, "noBackend", subjects::shortage);
+    const bool isAnyUsable = std::ranges::any_of(
+        m_backends, [&](const auto& each) { return m_node.isUsable(each.first); });
+    const auto* reason = isAnyUsable ? "allBusy" : "noBackend";
+    out.infers(attempt, reason, subjects::shortage);
     NodeSet seen;
     for (std::size_t i = 0; i < std::min(m_forwarded.size(), maxRead); ++i) {
         const auto& job = m_forwarded.nth(i)->second;
         if (m_node.isUsable(job.backend) && seen.insert(job.backend).second) {
-            out.infers(attempt, "noBackend", subjects::attempt(job));
+            out.infers(attempt, reason, subjects::attempt(job));
         }
     }
 }

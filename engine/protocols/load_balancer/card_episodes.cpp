@@ -26,6 +26,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"drained", "an operator had drained a backend"},
         {"weights", "an operator had changed the weights"},
         {"limit", "{node} had reached its concurrency limit"},
+        {"allBusy", "each usable backend of {node} was at its limit of open requests"},
     };
     pictures.episodes = {
         {"slowBackend",
@@ -117,7 +118,7 @@ void describeEpisodes(node::Pictures& pictures)
           {"label", "no backend"},
           {"title", "No backend for {duration}"},
           {"rule", "Every request needs a backend"}}},
-        {"capacity", "", {{"lacks", "capacity"}, {"wait", "full|queue|limit"}}},
+        {"capacity", "", {{"lacks", "capacity"}, {"wait", "full|queue|limit|allBusy"}}},
         {"noUsableBackend",
          "",
          {{"wait", "noBackend"},

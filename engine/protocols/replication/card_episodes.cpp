@@ -104,7 +104,7 @@ void describeEpisodes(node::Pictures& pictures)
          {{"wait", "successor|predecessor|tail|copies"},
           {"endedBy", "view"},
           {"label", "chain interrupted"},
-          {"title", "The chain was interrupted for {duration}"},
+          {"title", "Writes waited in the chain for {duration}"},
           {"rule", "A write must pass through every node of the chain"}}},
         {"noWriteQuorum",
          "strategy=quorum",
@@ -116,7 +116,7 @@ void describeEpisodes(node::Pictures& pictures)
          "strategy=quorum",
          {{"wait", "readQuorum"},
           {"label", "waits for a read quorum"},
-          {"title", "Reads waited for a quorum for {duration}"},
+          {"title", "Requests waited for a read quorum for {duration}"},
           {"rule", "A read needs replies from R replicas"}}},
     };
 }

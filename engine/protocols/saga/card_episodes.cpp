@@ -6,6 +6,9 @@ void describeEpisodes(node::Pictures& pictures)
 {
     pictures.waits = {
         {"step", "{node} waited for {peers} to execute its step", {"Execute", "Done", "Failed"}},
+        {"retriableStep",
+         "{node} waited for {peers} to execute its step",
+         {"Execute", "Done", "Failed"}},
         {"undo",
          "{node} waited for {peers} to compensate its step",
          {"Compensate", "Undone", "CompensationFailed"}},
@@ -117,12 +120,18 @@ void describeEpisodes(node::Pictures& pictures)
           {"label", "waits for locks"},
           {"title", "Sagas waited for a semantic lock on {node} for {duration}"},
           {"rule", "A saga keeps its semantic locks until it ends"}}},
+        {"retryAfterPivot",
+         "",
+         {{"wait", "retriableStep"},
+          {"label", "step waits"},
+          {"title", "Sagas waited for the step of {peers} for {duration}"},
+          {"rule", "After its pivot, a saga cannot be compensated and must retry"}}},
         {"stepWait",
          "",
          {{"wait", "step|handOn|timeOut"},
           {"label", "step waits"},
           {"title", "Sagas waited for the step of {peers} for {duration}"},
-          {"rule", "A saga needs each step, and after its pivot can only retry"}}},
+          {"rule", "A saga needs a result for each step"}}},
     };
 }
 

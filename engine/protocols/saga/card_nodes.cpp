@@ -42,12 +42,14 @@ void describeNodes(node::Pictures& pictures)
                          {"start", "", "start"}};
     pictures.traffic = {{"", "Clients start sagas, and wait for their outcomes.", "arrivals=even",
                          10, "clientTimeout=2s clientPatience=10s"}};
-    pictures.meters = {
-        {"in progress", "member=orchestrator", "waiting", {"step", "again", "undo", "withdraw"}},
-        {"waited for",
-         "member=service",
-         "awaited",
-         {"step", "undo", "withdraw", "handOn", "undoHeard"}}};
+    pictures.meters = {{"in progress",
+                        "member=orchestrator",
+                        "waiting",
+                        {"step", "retriableStep", "again", "undo", "withdraw"}},
+                       {"waited for",
+                        "member=service",
+                        "awaited",
+                        {"step", "retriableStep", "undo", "withdraw", "handOn", "undoHeard"}}};
     // Simulations only: a real node of an earlier release would handle this request differently
     // from the explorer that replays its steps.
     pictures.offers = {{"Fail the next step", "member=service and simulated", "cancel 0"}};

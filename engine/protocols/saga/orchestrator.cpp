@@ -68,7 +68,8 @@ void Saga::ask(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
     if (run.failedTry == run.tries) { // After a timeout, the earlier wait continues.
-        out.waits(forwardOf(run.saga), "step", m_plan->nodeOf(step));
+        out.waits(forwardOf(run.saga), step.kind == StepKind::Retriable ? "retriableStep" : "step",
+                  m_plan->nodeOf(step));
     }
     ++run.tries;
     run.steps[run.at].state = StepState::Asked;

@@ -101,8 +101,9 @@ public:
         for (const auto& [gap, rect] : m_gaps) {
             drawGap(*gap, rect);
         }
-        for (const auto& interval : troubledIntervals()) {
-            nameOutcomes(interval);
+        const auto intervals = troubledIntervals();
+        for (const auto& interval : intervals) {
+            nameOutcomes(interval, intervals);
         }
     }
 
@@ -294,7 +295,7 @@ private:
         return intervals;
     }
 
-    void nameOutcomes(const TimeColumn& interval)
+    void nameOutcomes(const TimeColumn& interval, std::span<const TimeColumn> all)
     {
         const auto [text, color] = troubleIn(interval);
         const auto ended = endedBetween(m_frame.index, interval.from, interval.to);
@@ -311,10 +312,18 @@ private:
         }
         // The words of a gap may have taken the middle.
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
-        // The label must still touch its interval, or it would seem to count another one.
-        for (int away = 0; middle + away - width / 2 < interval.right; away += 4) {
-            if (labelAt(middle - width / 2 + away, text, color, subject)
-                || labelAt(middle - width / 2 - away, text, color, subject)) {
+        // A label above another interval would seem to count that interval.
+        const auto tryAt = [&](double left) {
+            return std::ranges::none_of(all,
+                                        [&](const TimeColumn& other) {
+                                            return &other != &interval && other.left < left + width
+                                                && left < other.right;
+                                        })
+                && labelAt(left, text, color, subject);
+        };
+        constexpr double furthest = 70;
+        for (int away = 0; middle + away - width / 2 < interval.right + furthest; away += 4) {
+            if (tryAt(middle - width / 2 + away) || tryAt(middle - width / 2 - away)) {
                 return;
             }
         }

@@ -31,7 +31,10 @@ double drawStallRow(OverviewFrame& frame, double top)
         frame.drawing.add(rect.width > 12 ? RectItem{rect, 4, {ColorRole::Bad, 0.24}}
                                           : RectItem{rect, 0, {ColorRole::Bad, 0.5}},
                           target);
-        frame.labels.tryReserve(rect);
+        // A short bar is widened, and may then overlap the edge of its neighbour.
+        if (!frame.labels.tryReserve(rect) && rect.width > 12) {
+            frame.labels.tryReserve({rect.x + 6, rect.y, rect.width - 12, rect.height});
+        }
         if (hasOneReason && !frame.labelInside(rect, {text}, ColorRole::Bad, target)) {
             unlabelled.emplace_back(rect, &text, target);
         }

@@ -30,9 +30,9 @@ RunScores scoresOf(const trace::Trace& events, std::size_t violations,
     const analysis::requests::RequestModel model(events);
     std::vector<Duration> latencies;
     const auto observe = [&](const analysis::requests::Request& request) {
-        // A refusal or a timeout serves nobody. It counts as an error, and has no latency.
+        // A request without a result has no latency. It counts as an error, or as slow.
         if (request.submittedAt >= range.from && request.submittedAt <= range.to
-            && (request.isDone() || request.isOpen())) {
+            && request.isDone()) {
             latencies.push_back(request.latency(end));
         }
         if (request.outcome == analysis::requests::Outcome::Succeeded) {
@@ -40,7 +40,6 @@ RunScores scoresOf(const trace::Trace& events, std::size_t violations,
         }
     };
     std::ranges::for_each(model.ended(), observe);
-    std::ranges::for_each(model.open(), observe);
     if (!latencies.empty()) {
         const auto rank = latencies.begin() + (99 * std::ssize(latencies) - 1) / 100;
         std::ranges::nth_element(latencies, rank);

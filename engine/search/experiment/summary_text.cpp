@@ -323,6 +323,26 @@ std::string rangeText(Interval interval, analysis::metrics::Unit unit, const Tex
     return low == high ? low : say("{a} to {b}", {low, high});
 }
 
+std::string boundText(const Experiment& experiment, const TextTranslator& say)
+{
+    const auto& bound = experiment.bound;
+    return bound ? bound->relation + " " + metricText(bound->value, experiment.measure.unit, say)
+                 : "";
+}
+
+std::string leadText(const SignTest& test, analysis::metrics::Unit unit, const TextTranslator& say)
+{
+    if (!test.gain) {
+        return {};
+    }
+    const auto end = [&](double number) {
+        return !std::isinf(number) ? metricText(number, unit, say) : number > 0 ? "∞" : "-∞";
+    };
+    return end(test.gain->low) == end(test.gain->high)
+        ? end(test.gain->low)
+        : say("{a} to {b}", {end(test.gain->low), end(test.gain->high)});
+}
+
 std::string guaranteesText(const std::vector<WeakenedGuarantee>& weakened,
                            const TextTranslator& say)
 {

@@ -92,4 +92,10 @@ struct SummaryText
 
 SummaryText summaryTextOf(const ExperimentResults&, const TextTranslator&);
 
+/// Formats the experiment's bound, such as "< 50 ms"; empty if there is none.
+std::string boundText(const Experiment&, const TextTranslator&);
+
+/// Formats the confidence interval of the test's median gain; empty if there is none.
+std::string leadText(const SignTest&, analysis::metrics::Unit, const TextTranslator&);
+
 } // namespace lightcone::search::experiment

@@ -682,24 +682,4 @@ bool variesOnlyLoad(const Experiment& experiment)
            });
 }
 
-std::string boundText(const Experiment& experiment, const TextTranslator& say)
-{
-    const auto& bound = experiment.bound;
-    return bound ? bound->relation + " " + metricText(bound->value, experiment.measure.unit, say)
-                 : "";
-}
-
-std::string leadText(const SignTest& test, analysis::metrics::Unit unit, const TextTranslator& say)
-{
-    if (!test.gain) {
-        return {};
-    }
-    const auto end = [&](double number) {
-        return !std::isinf(number) ? metricText(number, unit, say) : number > 0 ? "∞" : "-∞";
-    };
-    return end(test.gain->low) == end(test.gain->high)
-        ? end(test.gain->low)
-        : say("{a} to {b}", {end(test.gain->low), end(test.gain->high)});
-}
-
 } // namespace lightcone::search::experiment

@@ -211,13 +211,15 @@ Result<void> BranchingSession::act(std::string_view line, EventId at)
 Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines, EventId at,
                                            const std::string& branchName)
 {
+    // Only a simulation begins a branch with an act. Other sources execute and record the name.
+    const bool namesBranch = !branchName.empty() && published()->snapshot.branch().abilities.repeat;
     std::vector<UserAct> group;
     for (const auto& line : lines) {
         auto name = published()->current()->normalizeAct(line);
         if (!name) {
             return name.error();
         }
-        group.push_back({line, branchName.empty() ? std::move(*name) : branchName});
+        group.push_back({line, namesBranch ? branchName : std::move(*name)});
     }
     std::unique_lock lock(m_mutex);
     // While a run plays, its end is the one that the user saw last.

@@ -214,7 +214,8 @@ private:
         const auto text = textOf(incident, m_about, words);
         addHeadline(incident.begins, titleOf(text), text.tone, incident.event, text.summary);
         for (std::size_t i = 0; i < text.lines.size(); ++i) {
-            if (text.lines[i].isVisible(false)) {
+            // A page has no link that unfolds the events.
+            if (text.lines[i].isVisible(true)) {
                 m_blocks.push_back({"episode step", text.lines[i].time + "  " + text.lines[i].text,
                                     fmt::format("show {}", incident.lines[i].event.value)});
             }

@@ -63,10 +63,9 @@ TEST(Player, MeasuresAnIncidentWhileTheRunStands)
     for (int frame = 0; frame < 100 && reader.last.at("needsTime") == true; ++frame) {
         reader.pass({});
     }
-    EXPECT_THAT(
-        reader.texts("tools"),
-        AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1|"),
-              HasSubstr("in all 9 seeds: the crash of n1, made worse by the crash of n2.")));
+    EXPECT_THAT(reader.texts("tools"),
+                AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1|"),
+                      HasSubstr("no outage without the crash of n1 (9 of 9 seeds)")));
 }
 
 TEST(Player, MovesThePicturesOnTheWayToTheNextText)

@@ -77,17 +77,17 @@ TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
             }
         }
     };
-    runWith(0, "0");
+    runWith(1, "0"); // The settings are sorted.
     const auto* label = dialog.findChild<QLabel*>("fieldError");
     ASSERT_NE(label, nullptr);
     EXPECT_THAT(label->text().toStdString(), HasSubstr("应为：1 到 "));
     EXPECT_TRUE(dialog.findChild<QLineEdit*>("main.nodes")->property("wrong").toBool());
 
-    dialog.settingsTable().item(0, 1)->setText("3");
+    dialog.settingsTable().item(1, 1)->setText("3");
     EXPECT_EQ(dialog.findChild<QLabel*>("fieldError"), nullptr);
-    runWith(1, "soon");
-    EXPECT_THAT(dialog.settingsTable().item(1, 2)->text().toStdString(), HasSubstr("应为：时长"));
-    EXPECT_EQ(dialog.settingsTable().currentRow(), 1);
+    runWith(0, "soon");
+    EXPECT_THAT(dialog.settingsTable().item(0, 2)->text().toStdString(), HasSubstr("应为：时长"));
+    EXPECT_EQ(dialog.settingsTable().currentRow(), 0);
     EXPECT_EQ(expected.count(), 0);
 }
 

@@ -83,7 +83,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     EXPECT_THAT(text("result"),
                 testing::ContainsRegex("For outage, election timeout .* (is better|tie)"));
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
-    EXPECT_THAT(text("story"), HasSubstr("Outage of "));
+    EXPECT_THAT(text("story"), HasSubstr(" had gone down"));
     const auto clickFirstDot = [&] {
         auto* chart = page()->findChild<pages::experiment::ResultsChart*>();
         const auto dot = chart->chartData().dots.front();
@@ -122,7 +122,7 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
                         "mail\nvary retries=1,2\nseeds 8"));
     stopAfter(16);
     auto* setting = page()->findChild<QComboBox*>("setting");
-    setting->setCurrentText("regions");
+    setting->setCurrentText("Regions");
     emit setting->activated(setting->currentIndex());
     const auto* second = page()->findChildren<QComboBox*>("setting").at(1)->model();
     EXPECT_FALSE(second->index(setting->currentIndex(), 0).flags().testFlag(Qt::ItemIsEnabled));
@@ -199,7 +199,8 @@ TEST_F(Experiments, TheStoryOfARunBeginsAtItsFork)
         ->findChild<QPushButton*>("seeds")
         ->click();
     stopAfter(20);
-    EXPECT_THAT(text("story"), testing::StartsWith("You paused"));
+    EXPECT_THAT(text("story"),
+                testing::AllOf(HasSubstr("was paused"), testing::Not(HasSubstr("gone down"))));
 }
 
 TEST_F(Experiments, StandOnTheStartPage)

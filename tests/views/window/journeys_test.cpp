@@ -125,7 +125,7 @@ TEST_P(JourneyInEachProtocol, TheCardAndTheOverviewNameWhatFaultsPrevent)
         {"saga", {"No orchestrator", "no orchestrator"}},
         {"replication", {"No primary", "no primary"}},
         {"partitioning", {"No router", "no router"}},
-        {"load_balancer", {"No balancer", "no balancer"}}};
+        {"load_balancer", {"No agent", "no agent"}}};
     const auto headline = mechanisms.at(GetParam()).first;
     const std::string label = mechanisms.at(GetParam()).second;
     EXPECT_TRUE(waitUntil([&] { return q(visibleText()).contains(headline); })) << visibleText();
@@ -336,7 +336,7 @@ TEST_F(Journey, AFailoverOfRealNodesIsExportedFromAPausedView)
 TEST_F(Journey, AnAsynchronousReplicaServesAStaleRead)
 {
     startNewRun("replication", Start::Manually, "Primary-backup, asynchronous");
-    stepUntil([this] { return !hasDeliverableMessage(); });
+    EXPECT_EQ(field("n1", "role"), "primary");
     take("^put x 1, c1", "n1");
     deliver("c1", "n1");
     deliver("n1", "c1");

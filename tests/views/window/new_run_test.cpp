@@ -218,27 +218,44 @@ TEST_F(NewRunForMessages, AChoiceWritesOnlyItsSettingsAndFollowsTheTable)
 {
     auto& dialog = ask("raft");
     choose(dialog, "preVote", "Raft paper");
-    EXPECT_EQ(
-        dialog.scenario(),
-        "cluster raft seed=1 preVote=false checkQuorum=false maxBatch=1 window=1 clients=4\n");
+    const auto words = [&] {
+        std::vector<std::string> all;
+        for (const auto& word : dialog.scenario().section(u'\n', 0, 0).split(u' ').mid(3)) {
+            all.push_back(word.toStdString());
+        }
+        return all;
+    };
+    using testing::UnorderedElementsAre;
+    EXPECT_THAT(words(),
+                UnorderedElementsAre("preVote=false", "checkQuorum=false", "maxBatch=1", "window=1",
+                                     "clients=4"));
     const auto& more = *dialog.findChild<QToolButton*>("moreSettings");
     EXPECT_FALSE(more.text().contains("changed"));
     auto& table = dialog.settingsTable();
-    table.item(table.findItems("window", Qt::MatchExactly).front()->row(), 1)->setText("2");
+    const auto& model = *table.model();
+    table.item(model.match(model.index(0, 0), Qt::UserRole, "window").front().row(), 1)
+        ->setText("2");
     EXPECT_EQ(dialog.findChild<QComboBox*>("main.preVote")->currentIndex(), -1);
-    EXPECT_TRUE(more.text().contains("4 changed"));
+    EXPECT_TRUE(more.text().contains("1 changed")) << more.text().toStdString();
     choose(dialog, "preVote", "With pre-vote");
-    EXPECT_EQ(dialog.scenario(), "cluster raft seed=1 clients=4\n");
+    const auto plan =
+        preparePlan(scenario::parser::parseScenario(dialog.scenario().toStdString()).value())
+            .value();
+    const auto usual = preparePlan(scenario::parser::parseScenario("cluster raft").value()).value();
+    EXPECT_EQ(describe::toText(plan->about.parameters), describe::toText(usual->about.parameters));
 
     dialog.selectProtocol("replication");
     choose(dialog, "strategy", "asynchronous");
-    EXPECT_EQ(dialog.scenario(),
-              "cluster replication seed=1 acknowledge=async clients=4\nat 20ms request put x 1\n");
+    EXPECT_THAT(
+        words(),
+        UnorderedElementsAre("acknowledge=async", "reads=any", "guarantees=none", "clients=4"));
+    EXPECT_TRUE(dialog.scenario().endsWith("\nat 20ms request put x 1\n"));
     choose(dialog, "strategy", "Chain");
     dialog.findChild<QCheckBox*>("firstRequest")->click();
     EXPECT_EQ(dialog.scenario(), "cluster replication seed=1 strategy=chain clients=4\n");
 
     dialog.selectProtocol("load_balancer");
+    dialog.findChild<QLineEdit*>("main.weights")->selectAll();
     QTest::keyClicks(dialog.findChild<QLineEdit*>("main.weights"), "5 1 1");
     pressRun(dialog);
     EXPECT_TRUE(dialog.findChild<QLineEdit*>("main.weights")->property("wrong").toBool());

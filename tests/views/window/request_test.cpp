@@ -1,6 +1,7 @@
 #include "tests/support/layout_defects.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/charts/plot_view.h"
 #include "views/panels/inspector/inspector.h"
 #include "views/panels/operations/operation_model.h"
@@ -175,7 +176,9 @@ TEST_F(OneRequest, StepsStayWithinIt)
     }
     the<QToolButton>("onlyThisRequest").click();
     window().actions()["step"]->trigger();
-    EXPECT_EQ(run().cursor().event().value, story->request.end.value + 1);
+    EXPECT_EQ(run().cursor().event(),
+              session::nextStop(*run().trace(), story->request.end, EventId(run().eventCount()),
+                                run().stepper().stopRules()));
 }
 
 TEST_F(OneRequest, ItsStoryGoesOnWhileItWaitsAndEndsWithItsTrace)
@@ -211,7 +214,7 @@ TEST_F(OneRequest, ItsStoryLearnsWhatHappenedAfterItsClientGaveUp)
     EXPECT_TRUE(waitUntil([&] { return !isUnsure(); }));
 }
 
-TEST_F(OneRequest, WithoutOneStepsBackUndoStepsAtTheLiveEnd)
+TEST_F(OneRequest, WithoutOneStepsBackAndForwardHaveTheSameStops)
 {
     std::vector<EventId> seen{run().cursor().event()};
     for (int i = 0; i < 8; ++i) {
@@ -220,12 +223,18 @@ TEST_F(OneRequest, WithoutOneStepsBackUndoStepsAtTheLiveEnd)
         seen.push_back(run().cursor().event());
     }
     ASSERT_GT(seen.back().value - seen.front().value, 8U) << "a step has several events";
-    for (const auto* command : {"stepBack", "step"}) {
-        std::ranges::reverse(seen);
-        for (const auto event : std::span(seen).subspan(1)) {
-            window().actions()[command]->trigger();
-            EXPECT_EQ(run().cursor().event(), event);
-        }
+    // A step of the engine may pass several stops, and invisible events may follow its end.
+    std::vector<EventId> stops{seen.back()};
+    while (stops.back() > seen.front()) {
+        window().actions()["stepBack"]->trigger();
+        ASSERT_LT(run().cursor().event(), stops.back());
+        stops.push_back(run().cursor().event());
+    }
+    EXPECT_GE(stops.size(), seen.size());
+    std::ranges::reverse(stops);
+    for (const auto event : std::span(stops).subspan(1)) {
+        window().actions()["step"]->trigger();
+        EXPECT_EQ(run().cursor().event(), event);
     }
 }
 

@@ -466,7 +466,8 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
         // The balancer also has its weights and its strategy.
         EXPECT_THAT(fields - (protocol.id == "load_balancer" ? 2 : 0), testing::AnyOf(5, 6));
         for (const auto* old : {"dropsDeaf", "countsOnce", "release"}) {
-            EXPECT_TRUE(dialog.settingsTable().findItems(old, Qt::MatchExactly).isEmpty()) << old;
+            const auto& model = *dialog.settingsTable().model();
+            EXPECT_TRUE(model.match(model.index(0, 0), Qt::UserRole, old).isEmpty()) << old;
         }
     }
     dialog.selectProtocol("two_phase_commit");
@@ -477,7 +478,7 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
     EXPECT_TRUE(dialog.scenario().contains("variant=presumedCommit participants=4"));
 
     auto& more = *dialog.findChild<QToolButton*>("moreSettings");
-    dialog.restoreSettings({{"cluster raft seed=1 nodes=3 preVote=false"}, 0});
+    dialog.restoreSettings({{"cluster raft seed=1 nodes=3 heartbeat=40ms"}, 0});
     EXPECT_EQ(dialog.findChild<QLineEdit*>("main.nodes")->text(), "3");
     EXPECT_TRUE(more.text().contains("1 changed") && !dialog.settingsTable().isVisible());
     more.click();

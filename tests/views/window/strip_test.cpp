@@ -104,9 +104,11 @@ TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
     open();
     const auto room = canvas().size();
     drag(view(), onBar(1, 1500ms), onBar(1, 3s));
-    canvas().showMessages();
     settle();
     EXPECT_EQ(canvas().height(), room.height());
+    canvas().showMessages();
+    settle();
+    EXPECT_GE(canvas().height(), room.height()) << "messages need more height than the overview";
     window().stage().maximizePanel(PanelId::Timeline);
     window().findChild<QToolButton*>("time")->click();
     EXPECT_TRUE(window().findChild<panels::timeline::Minimap*>()->isVisible());

@@ -224,6 +224,7 @@ TEST_F(SystemsInTheWindow, TheLogOfEachStartedProgramCanBeRead)
     start(dialog);
     window.findChild<Stage*>()->reveal(PanelId::Nodes);
     const auto& log = *window.findChild<dialogs::connect::ProgramLog*>();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return log.isVisible(); }));
     const auto shows = [&](const char* text, bool expected = true) {
         return testing_support::waitUntil([&] {
             return log.findChild<QPlainTextEdit*>()->toPlainText().contains(text) == expected;

@@ -22,8 +22,11 @@ void StagedRun::setTranslate(scenario::parser::StageDirector::Translate translat
 void StagedRun::setNarrating(bool telling, bool finished)
 {
     m_narrating = telling;
-    m_finished = finished;
-    notifyViews();
+    // The lines after the last text may change only the gauges, which are no part of the staging.
+    const bool hasFinishedChanged = std::exchange(m_finished, finished) != finished;
+    if (update() || (hasFinishedChanged && m_run.staging())) {
+        emit m_run.stagingChanged();
+    }
 }
 
 void StagedRun::showEverything(bool everything)

@@ -86,7 +86,11 @@ DesignForm::DesignForm(const ExperimentContext& context,
     addMeasure();
     addLines();
     if (m_design.variations.empty() && m_design.measure.name.empty()) {
-        m_rows[0].setting->setCurrentIndex(1);
+        // The list is sorted, but the card's first variable is the one that it recommends.
+        const auto first =
+            std::ranges::find_if(m_variables, &search::experiment::Variable::isOffered);
+        auto& box = *m_rows[0].setting;
+        box.setCurrentIndex(first != m_variables.end() ? box.findData(q(first->card.name)) : 0);
         proposeValues(0);
     }
     refresh();

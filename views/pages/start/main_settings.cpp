@@ -109,6 +109,12 @@ Result<void> readMainForm(const QByteArray& json, ProtocolInfo& protocol)
     if (!forSingleMessages) {
         return forSingleMessages.error();
     }
+    const auto startUp =
+        parseDuration(form["startUp"].toString(QStringLiteral("0s")).toStdString());
+    if (!startUp) {
+        return startUp.error();
+    }
+    protocol.startUp = *startUp;
     protocol.forSingleMessages = *forSingleMessages;
     protocol.mainFields = std::move(fields);
     protocol.firstRequest = form["firstRequest"].toString(protocol.firstRequest);

@@ -80,6 +80,7 @@ struct ProtocolInfo
     QString firstRequest{};
     QStringList onlyUnderLoad{}; ///< the settings whose proposed values only suit a run under load
     std::map<QString, QString> forSingleMessages{}; ///< proposed unless the run has a load
+    Duration startUp{}; ///< how long a run goes before manual stepping begins
 };
 
 /// Converts a card. Omits the settings that only restore the behaviour of earlier releases. The
@@ -115,6 +116,7 @@ public:
     /// Returns true for a run under load, and false for a run in which to watch single messages.
     [[nodiscard]] bool hasTraffic() const;
     [[nodiscard]] bool startsManually() const;
+    [[nodiscard]] Duration startUp() const { return currentProtocol().startUp; }
 
     void selectProtocol(const QString& protocol);
     void showAllSettings(bool all);

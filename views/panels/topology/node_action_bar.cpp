@@ -26,11 +26,13 @@ struct BarPlacement
 {
     QRectF rect;
     double covered = std::numeric_limits<double>::max(); ///< the area of cards below the bar
+    bool coversCard = true;
 };
 
 /// Tries the sides of the card, the outer side first, because the links run between the cards.
+/// `taken` has what the bar should not cover besides the cards.
 BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& room,
-                              const render::TopologyLayout& layout)
+                              const render::TopologyLayout& layout, std::vector<QRectF> taken)
 {
     constexpr double gap = 3;
     const double above = card.top() - gap - size.height();
@@ -47,7 +49,6 @@ BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& roo
     std::ranges::stable_sort(corners, std::greater(), [&](QPointF corner) {
         return QLineF(QRectF(corner, size).center(), room.center()).length();
     });
-    std::vector<QRectF> taken;
     QPolygonF centres;
     for (const auto& [node, rect] : layout.nodes) {
         taken.push_back(toQRect(rect));
@@ -68,7 +69,14 @@ BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& roo
             const auto common = tried.rect.intersected(rect);
             tried.covered += common.width() * common.height();
         }
-        best = tried.covered < best.covered ? tried : best;
+        const auto isCovered = [&](const auto& each) {
+            return tried.rect.intersects(toQRect(each.second));
+        };
+        tried.coversCard = std::ranges::any_of(layout.nodes, isCovered)
+            || std::ranges::any_of(layout.clients, isCovered);
+        if (std::pair(tried.coversCard, tried.covered) < std::pair(best.coversCard, best.covered)) {
+            best = tried;
+        }
     }
     return best;
 }
@@ -153,11 +161,19 @@ void NodeActionBar::showBeside(NodeId node, const render::Drawing& drawing,
     }
     const QRectF room(0, 0, drawing.width, drawing.height);
     const auto card = toQRect(*layout.find(node));
+    std::vector<QRectF> marks; // such as a lesson's tag above the card
+    for (const auto& item : drawing.items) {
+        const auto* shape = std::get_if<render::RectItem>(&item.shape);
+        if (shape != nullptr && item.hitTarget.node == node
+            && !toQRect(shape->rect).contains(card.center())) {
+            marks.push_back(toQRect(shape->rect));
+        }
+    }
     // Takes the longest row that covers no card, or else the short row that covers the least.
     auto count = m_buttons.size() - 1;
-    auto best = freestRectBeside(card, QSizeF(widthOf(count), rowHeight()), room, layout);
-    while (best.covered > 0 && count > 1) {
-        best = freestRectBeside(card, QSizeF(widthOf(--count), rowHeight()), room, layout);
+    auto best = freestRectBeside(card, QSizeF(widthOf(count), rowHeight()), room, layout, marks);
+    while (best.coversCard && count > 1) {
+        best = freestRectBeside(card, QSizeF(widthOf(--count), rowHeight()), room, layout, marks);
     }
     arrange(count);
     setGeometry(best.rect.toRect());

@@ -30,6 +30,31 @@ namespace lightcone::panels::topology {
 
 using render::HitTarget;
 
+namespace {
+
+/// Returns the position of a button in the first corner where the button covers no card.
+QPoint freeCornerFor(const QWidget& button, QSize room, const render::TopologyLayout& layout)
+{
+    using common::theme::Space;
+    const int right = room.width() - button.width() - Space::wide;
+    const int bottom = room.height() - button.height() - Space::medium;
+    for (const auto corner :
+         {QPoint(right, bottom), QPoint(Space::wide, bottom), QPoint(right, Space::medium),
+          QPoint(2 * Space::section, Space::tight)}) {
+        const QRectF area(corner, button.size());
+        const auto isCovered = [&](const auto& card) {
+            return card.second.overlaps({area.x(), area.y(), area.width(), area.height()});
+        };
+        if (std::ranges::none_of(layout.nodes, isCovered)
+            && std::ranges::none_of(layout.clients, isCovered)) {
+            return corner;
+        }
+    }
+    return {right, bottom};
+}
+
+} // namespace
+
 Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                    common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
@@ -219,8 +244,6 @@ void Topology::refresh()
         m_board->raise();
     }
     m_boardSwitch->raise();
-    m_boardSwitch->move(width() - m_boardSwitch->width() - common::theme::Space::wide,
-                        height() - m_boardSwitch->height() - common::theme::Space::medium);
     m_area = places.nodes;
     const auto requested = options();
     const auto& place = places.board;
@@ -236,6 +259,7 @@ void Topology::refresh()
     *m_shownState = state;
     m_shownOptions = requested;
     *m_layout = render::layOutNodes(about, *state, requested);
+    m_boardSwitch->move(freeCornerFor(*m_boardSwitch, size(), *m_layout));
     const auto drawn =
         m_board->showsPreview() ? state : withDrawnFlights(state, m_run, requested.now);
     const auto before = std::exchange(

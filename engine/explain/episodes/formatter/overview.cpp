@@ -30,7 +30,15 @@ std::vector<render::LabelledSpan> spansOfStalls(const EpisodeLog& episodeLog,
 {
     std::vector<const analysis::stalls::Stall*> ranked;
     for (const auto& stall : episodeLog.stalls) {
-        ranked.push_back(&stall);
+        // Nodes wait for a first leader or for a lock in healthy runs too.
+        const auto outage =
+            std::ranges::lower_bound(episodeLog.outages, stall.from, {}, &Outage::to);
+        const bool isRoutine = stall.kind == analysis::stalls::StallKind::Wait
+            && stall.cause.rootCauses.empty()
+            && (outage == episodeLog.outages.end() || outage->from > stall.to);
+        if (!isRoutine) {
+            ranked.push_back(&stall);
+        }
     }
     std::ranges::stable_sort(ranked, std::greater(), [](const auto* each) {
         return std::pair(each->kind <= analysis::stalls::StallKind::NoLeader,

@@ -70,7 +70,8 @@ TEST(Comparison, TotalsOfASpanLeaveOutWhatHadEndedBeforeIt)
     HandMade run;
     run.operation(0ms, 10ms, 1);
     run.event(11ms, trace::Kind::Send, n1, n2);
-    run.operation(20ms, 420ms, 2);
+    run.operation(12ms, 19ms, 2); // the baseline latency
+    run.operation(20ms, 420ms, 3);
     run.event(430ms, trace::Kind::Send, n1, n2);
     const auto totals = totalsBetween(run.trace(), trace::eventAt(*run.trace(), Instant(100ms)),
                                       Instant(120ms), Instant(620ms));

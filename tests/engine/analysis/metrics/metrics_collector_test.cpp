@@ -133,8 +133,9 @@ TEST(Unavailable, GoesOnToTheEndOfTheRun)
     run.event(60ms, Kind::Crash, n1);
     EXPECT_THAT(unavailable(run), IsEmpty());
     run.event(400ms, Kind::Crash, n2);
-    EXPECT_EQ(unavailable(run), (Intervals{{50ms, 400ms}}));
-    EXPECT_EQ(totalsOf(run.meter()).outageTime, 350ms);
+    EXPECT_EQ(unavailable(run), (Intervals{{60ms, 400ms}}))
+        << "the start-up ends at the first fault";
+    EXPECT_EQ(totalsOf(run.meter()).outageTime, 340ms);
 }
 
 TEST(Unavailable, OthersAreServedMeanwhile)

@@ -63,7 +63,7 @@ TEST(Incidents, TheKeysOfADeadShardAreNamed)
 {
     EXPECT_THAT(storyOfOne("cluster partitioning tokens=6 clients=42 clientTimeout=200ms "
                            "clientPatience=500ms\nload loop=open rate=80/s arrivals=even keys=6\n"
-                           "at 1s crash s2 for 2s\nat 5s stop\n",
+                           "at 1s crash s1 for 2s\nat 5s stop\n",
                            false),
                 testing::ContainsRegex("Only requests for k[0-9].* were affected"));
 }

@@ -76,4 +76,15 @@ inline session::Recording rerunOf(const Trial& trial, const std::set<Instant>& o
     }
 }
 
+inline bool hasHad(const trace::Trace& trace, trace::Kind kind, const std::string& node,
+                   Instant until)
+{
+    for (EventId id(1); id.value <= trace.size() && trace[id].at <= until; ++id.value) {
+        if (trace[id].kind == kind && trace.about().nameOf(trace[id].node) == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
 } // namespace lightcone::test

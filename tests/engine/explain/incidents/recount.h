@@ -1,18 +1,16 @@
 #pragma once
 
-#include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/explain/incidents/explained_run.h"
 #include "tests/engine/explain/incidents/plain_impact.h"
-
-#include <regex>
+#include "tests/engine/explain/incidents/printed_numbers.h"
 
 namespace lightcone::explain::incidents {
 
 /// Parses the printed text of an incident, and recomputes each number independently. From the
 /// product, it takes only the time range and the events that the lines link to. A number that no
 /// rule here covers fails the test.
-class Recount
+class Recount : PrintedNumbers
 {
 public:
     Recount(const test::Trial& trial, const ReportedRun& run, const Incident& incident)
@@ -99,25 +97,6 @@ public:
     }
 
 private:
-    static constexpr std::array columnNames{"lost writes", "outage",  "errors",   "stale reads",
-                                            "slow",        "waiting", "successes"};
-
-    static std::string shown(Duration duration) { return trace::durationText(duration); }
-    static std::string plain(std::string number)
-    {
-        std::erase(number, ',');
-        return number.starts_with('A') ? "1" : number;
-    }
-
-    /// Whether the text has a number, ignoring the digits in the names of nodes, keys, requests,
-    /// transactions and the like.
-    static bool hasNumber(const std::string& text)
-    {
-        static const std::regex name(
-            R"(\b[a-z]+\d+(#\d+)?|\b([Ss]aga|[Tt]ransaction|[Ss]hard|slot|entry) \d+|Shards \d+ and \d+)");
-        return std::regex_replace(text, name, "").find_first_of("0123456789") != std::string::npos;
-    }
-
     [[nodiscard]] std::uint64_t firstFault() const { return m_all.front().firstFaultEvent; }
 
     /// Checks the numbers in a sentence, and returns the name of the sentence's metric.
@@ -511,11 +490,12 @@ private:
         for (std::sregex_iterator each(sentence.begin(), sentence.end(), claim), end; each != end;
              ++each) {
             const auto what = (*each)[2].str();
-            EXPECT_TRUE(hasHad(what == "was paused"      ? trace::Kind::Pause
-                                   : what == "restarted" ? trace::Kind::Restart
-                                   : what == "resumed"   ? trace::Kind::Resume
-                                                         : trace::Kind::Crash,
-                               (*each)[1], m_incident.range.to + m_slowAfter));
+            EXPECT_TRUE(test::hasHad(m_run.trace(),
+                                     what == "was paused"      ? trace::Kind::Pause
+                                         : what == "restarted" ? trace::Kind::Restart
+                                         : what == "resumed"   ? trace::Kind::Resume
+                                                               : trace::Kind::Crash,
+                                     (*each)[1], m_incident.range.to + m_slowAfter));
         }
         std::smatch found;
         if (std::regex_match(sentence, found, retries)) {
@@ -628,23 +608,13 @@ private:
                 EXPECT_TRUE(asked->touches(m_incident.range.from, m_incident.range.to));
                 EXPECT_TRUE(areWaits ? asked->latency() > m_slowAfter : asked->wentWrong());
                 if (std::smatch found; std::regex_search(row.text, found, absence)) {
-                    EXPECT_TRUE(
-                        hasHad(found[2] == "was paused" ? trace::Kind::Pause : trace::Kind::Crash,
-                               found[1], asked->ended));
+                    EXPECT_TRUE(test::hasHad(m_run.trace(),
+                                             found[2] == "was paused" ? trace::Kind::Pause
+                                                                      : trace::Kind::Crash,
+                                             found[1], asked->ended));
                 }
             }
         }
-    }
-
-    [[nodiscard]] bool hasHad(trace::Kind kind, const std::string& node, Instant until) const
-    {
-        const auto& trace = m_run.trace();
-        for (EventId id(1); id.value <= trace.size() && trace[id].at <= until; ++id.value) {
-            if (trace[id].kind == kind && trace.about().nameOf(trace[id].node) == node) {
-                return true;
-            }
-        }
-        return false;
     }
 
     [[nodiscard]] test::Figures rerun(std::size_t row, std::size_t rows, std::uint64_t seed) const

@@ -1,5 +1,7 @@
+#include "engine/analysis/requests/request_model.h"
 #include "engine/session/runner/traced_simulation.h"
 #include "engine/trace/hash.h"
+#include "engine/trace/index.h"
 #include "tests/engine/search/experiment/studied.h"
 
 namespace lightcone::search::experiment {
@@ -52,16 +54,21 @@ TEST(Experiment, ARunHasTheFigureOfItsPoint)
     const auto run = recorded(scenarioOf(studied(text + "p50").experiment, 3));
     ASSERT_EQ(run.trace->about().seed, 2U);
     const auto totals = analysis::metrics::totalsBetween(run.trace, {}, {}, run.run->now());
+    using namespace std::chrono_literals;
+    const auto from = analysis::requests::RequestModel(*run.trace).endOfStartUpRequests() + 1ns;
+    ASSERT_LT(from, Instant(100ms));
+    const auto started = analysis::metrics::totalsBetween(
+        run.trace, trace::eventAt(*run.trace, from - 1ns), from, run.run->now());
     const auto share = [](auto part, auto whole) {
         return static_cast<double>(part) / static_cast<double>(whole);
     };
     const std::map<std::string, double> figures{
         {"unavailable", totals.outageTime.count()},
-        {"p50", totals.latency.quantile(0.5).count()},
-        {"p99", totals.latency.quantile(0.99).count()},
-        {"latency", totals.latency.mean().count()},
-        {"throughput", totals.throughput()},
-        {"failed", totals.errorRate()},
+        {"p50", started.latency.quantile(0.5).count()},
+        {"p99", started.latency.quantile(0.99).count()},
+        {"latency", started.latency.mean().count()},
+        {"throughput", started.throughput()},
+        {"failed", started.errorRate()},
         {"messages", share(totals.messages, totals.done)},
         {"forcedWrites", share(totals.forcedWrites, totals.done)},
         {"staleReads", analysis::metrics::countStaleReads(*run.trace, {}, run.run->last())},

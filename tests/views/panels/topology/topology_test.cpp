@@ -165,7 +165,8 @@ TEST_F(ShownTopology, ALineAcrossLinksPartitions)
 
 TEST_F(ShownTopology, TheScissorsShowHowToPartitionUntilItIsDone)
 {
-    auto* scissors = view->findChildren<QToolButton*>().back();
+    const auto buttons = view->findChildren<QToolButton*>();
+    auto* scissors = *std::ranges::find(buttons, "Partition the network", &QWidget::toolTip);
     ASSERT_TRUE(scissors->isVisible());
     const auto plain = view->grab().toImage().copy(50, 20, 300, 300);
     scissors->click();

@@ -225,6 +225,9 @@ void StartCommands::askNewRun()
                     playUnderLoad();
                 } else if (dialog->startsManually()) {
                     m_shared.playback.setManual(true);
+                    if (dialog->startUp() > Duration::zero()) {
+                        m_shared.run.session().runFor(dialog->startUp());
+                    }
                 } else {
                     playSingleMessages();
                 }

@@ -106,27 +106,21 @@ TEST(OwnTraffic, KeepsItsRateAndRecordsItsWaitForADeadNode)
     nodes.run([&] { nodes.cluster.start(coordinator); });
     EXPECT_TRUE(real::cluster::testing::eventually([&] {
         const auto branch = session->snapshot().branch();
-        const auto log = explain::episodes::episodeLogOf(branch.trace, branch.states,
-                                                         EventId(branch.events), {});
-        return std::ranges::any_of(log.stalls, [](const auto& stall) {
-            return !stall.open && stall.kind == analysis::stalls::StallKind::NoMember
-                && stall.requests.size() >= 10;
+        analysis::requests::RequestAnalysis model(*branch.trace);
+        model.readEvents(EventId(branch.events));
+        return std::ranges::any_of(model.requests().all(), [&](const auto& request) {
+            if (!request.isDone() || request.tries < 2) {
+                return false;
+            }
+            Duration forCoordinator{};
+            for (const auto& segment : model.pathOf(request, branch.now).segments) {
+                const bool isDown = hasRootCauses(segment.cause)
+                    && segment.cause->rootCauses.front().kind == RootCause::Kind::Down;
+                forCoordinator += isDown ? segment.length() : Duration::zero();
+            }
+            return forCoordinator > request.latency() / 2;
         });
     }));
-    const auto branch = session->snapshot().branch();
-    analysis::requests::RequestAnalysis model(*branch.trace);
-    model.readEvents(EventId(branch.events));
-    const auto& slowest =
-        *std::ranges::max_element(model.requests().all(), {}, [](const auto& each) {
-            return each.isOpen() ? Duration::zero() : each.latency();
-        });
-    Duration forCoordinator{};
-    for (const auto& segment : model.pathOf(slowest, branch.now).segments) {
-        const bool isDown = hasRootCauses(segment.cause)
-            && segment.cause->rootCauses.front().kind == RootCause::Kind::Down;
-        forCoordinator += isDown ? segment.length() : Duration::zero();
-    }
-    EXPECT_GT(forCoordinator, slowest.latency() / 2);
 }
 
 TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)

@@ -120,7 +120,7 @@ void readCondition(const BoardContext& context, QueueLane& lane)
         : node.life != trace::Life::Up                   ? ColorRole::Muted
         : alarms                                         ? colorOf(role.tone)
                                                          : ColorRole::Bad;
-    lane.health = lane.health.empty() ? own : own + " · " + lane.health;
+    lane.health = lane.health.empty() || lane.health == own ? own : own + " · " + lane.health;
     lane.briefHealth = std::move(own);
 }
 

@@ -71,6 +71,25 @@ TEST(QueuesBoard, ShowsWhatIsWrongAndWhatTheBalancerThinks)
     EXPECT_THAT(rowAt("a_hot_key", "share the two", "b5"), Contains(testing::HasSubstr("k1")));
 }
 
+TEST(QueuesBoard, DoesNotRepeatAConditionAsTheOpinionOfTheBalancer)
+{
+    Stops stops("load_balancer/three_regions");
+    const auto texts = [&] {
+        return allTexts(stops.board(stops.saying("American backends serve")).drawing);
+    };
+    EXPECT_THAT(texts(), Contains("crashed · down"));
+
+    Staging sameWords;
+    sameWords.phrases = {{"crashed", "down"}};
+    stops.words = Vocabulary().withStaging(std::make_shared<const Staging>(sameWords));
+    EXPECT_THAT(texts(), testing::AllOf(Contains("down"), Not(Contains("down · down"))));
+
+    // A balancer cannot know that a backend has crashed.
+    stops.words = Vocabulary::forLanguage(
+        std::make_shared<const language::Phrases>(session::chinese("load_balancer")));
+    EXPECT_THAT(texts(), Contains("已崩溃 · 不可用"));
+}
+
 TEST(QueuesBoard, DrawsRegionsAndTheWayThatRequestsTake)
 {
     const Stops stops("load_balancer/three_regions");

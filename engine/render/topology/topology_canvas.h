@@ -54,8 +54,12 @@ struct LinkCanvas
 };
 
 /// Draws the wall between the sides of a partition, and tints all sides but the largest. If the
-/// smaller sides are regions, the wall runs along their frames.
+/// smaller sides are regions without clients, the wall runs along their frames.
 void drawPartitionWall(LinkCanvas&, const std::vector<Rect>& regions);
+
+/// Draws an area behind the cards of each group that a lesson names. Returns the groups' tags, to
+/// be drawn over the links.
+Drawing drawGroups(LinkCanvas&);
 
 /// Draws the links and data paths, and marks the links that are cut, slow or lossy.
 void drawLinks(LinkCanvas&, const ClientOperations&);

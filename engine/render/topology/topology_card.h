@@ -64,6 +64,10 @@ struct CardContext
 using SideByNode = std::map<NodeId, std::size_t>;
 SideByNode sidesOf(const trace::ClusterState&, const TopologyLayout&);
 
+/// Moves each client that reaches only one side of a partition next to that side, if there is room
+/// and the user has not placed the client's card.
+void moveClientsToTheirSides(TopologyLayout&, const trace::ClusterState&, const TopologyOptions&);
+
 /// Returns the background for the cards of a side other than 0.
 Fill tintOfSide(std::size_t side);
 

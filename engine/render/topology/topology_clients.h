@@ -21,8 +21,8 @@ struct ClientOperation
 using ClientOperations = std::map<NodeId, ClientOperation>;
 ClientOperations clientOperationsAt(const trace::Trace*, EventId, const TopologyLayout&);
 
-/// Draws the clients' cards, each with its last request and response. The cards are outside a
-/// partition's wall, so each also says which side the client reaches.
+/// Draws the clients' cards, each with its last request and response. A client that reaches
+/// only one side of a partition also names that side.
 void drawClients(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*,
                  const ClientOperations&, const SideByNode&);
 

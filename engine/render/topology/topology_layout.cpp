@@ -449,6 +449,7 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
     if (arrangement.hasClientsInRegions) {
         layOutClientsInRegions(placed.layout, about, clients);
     }
+    moveClientsToTheirSides(placed.layout, state, placed.options);
     const auto zoom = within(options.zoom.factor, options.zoom.centre);
     placed.factor = scale * zoom.factor;
     placed.offset = zoom.toViewport({}, options.width, options.height);

@@ -243,7 +243,7 @@ private:
     std::vector<Nearest> m_nearest;
 };
 
-/// The picture, without the strip of the clients.
+/// Returns the picture, without the strip of the clients if no client in it belongs to a side.
 Rect walledArea(const LinkCanvas& wiring, const SideByNode& sides)
 {
     const auto& options = wiring.context.options;
@@ -347,7 +347,88 @@ void labelWall(LinkCanvas& wiring, const std::vector<Point>& wall, bool hovered)
     }
 }
 
+/// Returns the gap between two rectangles; 0 if they touch.
+double gapBetween(const Rect& a, const Rect& b)
+{
+    const double x = std::max({a.x - b.x - b.width, b.x - a.x - a.width, 0.0});
+    const double y = std::max({a.y - b.y - b.height, b.y - a.y - a.height, 0.0});
+    return std::sqrt(x * x + y * y);
+}
+
+/// The gaps between a position for a client's card and the nearest other cards.
+struct ClientGaps
+{
+    double toOwnSide = std::numeric_limits<double>::max(); ///< to a member of the client's side
+    double toOtherSides = std::numeric_limits<double>::max(); ///< to a member of another side
+    double toAnyCard = std::numeric_limits<double>::max();
+
+    [[nodiscard]] bool isOnOwnSide() const { return toOwnSide <= toOtherSides; }
+};
+
+ClientGaps gapsAround(const Rect& card, NodeId client, const TopologyLayout& layout,
+                      const SideByNode& sides)
+{
+    ClientGaps gaps;
+    for (const auto& [node, other] : layout.nodes) {
+        const double gap = gapBetween(card, other);
+        gaps.toAnyCard = std::min(gaps.toAnyCard, gap);
+        if (const auto side = sides.find(node); side != sides.end()) {
+            auto& nearest = side->second == sides.at(client) ? gaps.toOwnSide : gaps.toOtherSides;
+            nearest = std::min(nearest, gap);
+        }
+    }
+    for (const auto& [node, other] : layout.clients) {
+        if (node != client) {
+            gaps.toAnyCard = std::min(gaps.toAnyCard, gapBetween(card, other));
+        }
+    }
+    return gaps;
+}
+
+/// Returns the free position on the client's side that is farthest from the other sides.
+std::optional<Rect> positionOnOwnSide(NodeId client, const TopologyLayout& layout,
+                                      const SideByNode& sides, const TopologyOptions& options)
+{
+    constexpr int steps = 24;
+    constexpr double minGap = 16; // also for the label below the card
+    constexpr double maxWidth = 132;
+    const Rect windowButtons{0, 0, 40, 60};
+    auto card = layout.clients.at(client);
+    card.width = std::min(card.width, maxWidth);
+    const double top = options.title.empty() ? 20 : 56;
+    const Rect range{20, top, options.width - card.width - 44,
+                     options.height - card.height - top - 24};
+    std::optional<Rect> best;
+    double bestScore = std::numeric_limits<double>::lowest();
+    for (int row = 0; row <= steps && range.width >= 0 && range.height >= 0; ++row) {
+        for (int column = 0; column <= steps; ++column) {
+            card.x = std::round(range.x + range.width * column / steps);
+            card.y = std::round(range.y + range.height * row / steps);
+            const auto gaps = gapsAround(card, client, layout, sides);
+            const double score = gaps.toOtherSides - gaps.toOwnSide / 2;
+            if (gaps.isOnOwnSide() && gaps.toAnyCard >= minGap && !card.overlaps(windowButtons)
+                && score > bestScore) {
+                best = card;
+                bestScore = score;
+            }
+        }
+    }
+    return best;
+}
+
 } // namespace
+
+void moveClientsToTheirSides(TopologyLayout& layout, const trace::ClusterState& state,
+                             const TopologyOptions& options)
+{
+    const auto sides = sidesOf(state, layout);
+    for (auto& [client, card] : layout.clients) {
+        if (sides.contains(client) && !options.positions.contains(client)
+            && !gapsAround(card, client, layout, sides).isOnOwnSide()) {
+            card = positionOnOwnSide(client, layout, sides, options).value_or(card);
+        }
+    }
+}
 
 SideByNode sidesOf(const trace::ClusterState& state, const TopologyLayout& layout)
 {
@@ -405,8 +486,7 @@ Fill tintOfSide(std::size_t side)
 
 void drawPartitionWall(LinkCanvas& wiring, const std::vector<Rect>& regions)
 {
-    auto sides = wiring.sides;
-    std::erase_if(sides, [](const auto& each) { return isClient(each.first); });
+    const auto& sides = wiring.sides;
     if (sides.empty()) {
         return;
     }

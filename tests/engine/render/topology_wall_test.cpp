@@ -129,6 +129,37 @@ TEST_F(PartitionWall, AClientSaysWhichSideItReaches)
     EXPECT_EQ(scissors(), 0);
 }
 
+TEST_F(PartitionWall, AClientStandsOnTheSideThatItReaches)
+{
+    for (const auto& [width, height] : {std::pair(460.0, 340.0), {930.0, 340.0}, {600.0, 460.0}}) {
+        options = {width, height};
+        for (int bits = 1; bits < 31; ++bits) {
+            SCOPED_TRACE(testing::PrintToString(std::pair(width, bits)));
+            std::vector<int> sides;
+            for (int node = 0; node < 5; ++node) {
+                sides.push_back((bits >> node) & 1);
+            }
+            split(sides);
+            const auto members = layout.nodes;
+            for (std::uint32_t node = 1; node <= 5; ++node) {
+                if (sides[node - 1] != sides[0]) {
+                    state.links.push_back({clientId(1), NodeId(node), true});
+                    state.links.push_back({NodeId(node), clientId(1), true});
+                }
+            }
+            draw();
+            const auto client = layout.clients.at(clientId(1));
+            EXPECT_EQ(tintOf(clientId(1)), tintOf(NodeId(1)));
+            EXPECT_TRUE(
+                std::ranges::none_of(wall(), [&](Point point) { return client.contains(point); }));
+            EXPECT_EQ(layout.nodes, members);
+            for (const auto& [node, card] : layout.nodes) {
+                EXPECT_FALSE(card.overlaps(client));
+            }
+        }
+    }
+}
+
 TEST_F(PartitionWall, IsNotThereWhileOneDirectionOfOneLinkWorks)
 {
     split({0, 0, 0, 1, 1});

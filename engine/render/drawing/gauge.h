@@ -15,7 +15,14 @@ enum class GaugeKind : std::uint8_t {
     Tally, ///< a row of dots, of which `value` are filled
     Bar, ///< a bar that is filled to `value` of `maxValue`
     Mark, ///< a ring around a node or a key, with a tag
+    Group, ///< one area around all nodes that have a gauge of the same line, with a tag
 };
+
+/// Returns true if a gauge of this kind surrounds cards, and so needs no row inside a card.
+constexpr bool surroundsCards(GaugeKind kind)
+{
+    return kind == GaugeKind::Mark || kind == GaugeKind::Group;
+}
 
 /// An indicator that a lesson's `draw` line shows, with its value at one instant.
 struct Gauge

@@ -88,7 +88,7 @@ std::size_t bandRows(const Staging& staging)
 void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const HitTarget& target,
                const TextMeasure& measure)
 {
-    if (gauge.kind == GaugeKind::Value || gauge.kind == GaugeKind::Mark) {
+    if (gauge.kind == GaugeKind::Value || surroundsCards(gauge.kind)) {
         return drawValueBox(drawing, gauge, row, target, measure);
     }
     const auto color = gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color;

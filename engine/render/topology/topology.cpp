@@ -159,6 +159,7 @@ Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& state
     LinkCanvas wiring(drawing, context, layout, trace);
     std::vector<Rect> regions;
     auto regionNames = drawRegions(wiring, regions);
+    auto groupTags = drawGroups(wiring);
     auto badges = drawUtilisation(wiring);
     drawLinks(wiring, exchanges);
     drawPartitionWall(wiring, regions);
@@ -172,6 +173,7 @@ Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& state
     }
     drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
     drawMarks(wiring);
+    drawing.addDrawing(std::move(groupTags), {});
     drawMessagesInFlight(wiring);
     drawing.addDrawing(std::move(badges), {});
     drawHeader(drawing, context);

@@ -215,7 +215,7 @@ private:
         const auto first = m_drawing.items.size();
         Rect row{m_left, m_bottom - 1, m_right - m_left, gaugeRowHeight};
         for (const auto& gauge : m_context.options.gauges) {
-            if (gauge.node == m_node.id && gauge.kind != GaugeKind::Mark
+            if (gauge.node == m_node.id && !surroundsCards(gauge.kind)
                 && row.y + gaugeRowHeight <= m_rect.y + m_rect.height) {
                 drawGauge(m_drawing, gauge, row, m_hitTarget, m_context.measure);
                 row.y += gaugeRowHeight;

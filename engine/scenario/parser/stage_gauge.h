@@ -39,6 +39,7 @@ public:
 
     [[nodiscard]] std::size_t moment() const { return m_moment; }
     [[nodiscard]] bool isMark() const { return m_blank.kind == render::GaugeKind::Mark; }
+    [[nodiscard]] bool surroundsCards() const { return render::surroundsCards(m_blank.kind); }
     [[nodiscard]] bool countsEvents() const { return m_events && !m_measuresTime; }
     [[nodiscard]] bool isOnNodes() const { return m_onMembers || m_client; }
     /// Returns true if the gauge can ever appear on this member's card.

@@ -105,7 +105,7 @@ DrawLine readDraw(WordReader& words)
 {
     DrawLine line;
     line.kind = static_cast<render::GaugeKind>(
-        takeOneOf(words, {"value", "tally", "bar", "mark"}, "something to draw"));
+        takeOneOf(words, {"value", "tally", "bar", "mark", "group"}, "something to draw"));
     line.text = quotedText(words, "a string");
     std::vector<std::string> known;
     known.reserve(drawParts.size() + 1);

@@ -383,7 +383,7 @@ void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::RunInfo&
                                 }));
     for (const auto& member : about.members) {
         room.gaugesOnCards = std::max(room.gaugesOnCards, slotsWith([&](const BoundGauge& gauge) {
-                                          return !gauge.isMark() && gauge.mayBeOn(member);
+                                          return !gauge.surroundsCards() && gauge.mayBeOn(member);
                                       }));
     }
 }

@@ -206,6 +206,61 @@ TEST(StagedNodes, AMarkLeavesTheSignsOfACrashVisible)
     EXPECT_GT(green[0].rect.x, cross.value().x + 7);
 }
 
+/// Draws a group around each list of nodes. Returns the nodes that lie in each coloured area.
+std::vector<std::vector<int>> nodesInGroupAreas(const std::string& cluster,
+                                                const std::vector<std::vector<int>>& groups)
+{
+    const DrawnRun run(cluster + "\nrun 1ms\n");
+    TopologyOptions options{.width = 930, .height = 650, .now = run.state.now, .scale = 0};
+    for (std::size_t line = 0; line < groups.size(); ++line) {
+        for (const auto node : groups[line]) {
+            options.gauges.push_back({.kind = GaugeKind::Group,
+                                      .text = "quorum",
+                                      .node = NodeId(static_cast<std::uint32_t>(node)),
+                                      .color = ColorRole::Good,
+                                      .line = line});
+        }
+    }
+    const auto drawing = drawTopology(run.about, run.state, nullptr, options, SvgMeasure());
+    EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty());
+    std::vector<std::vector<int>> areas;
+    for (const auto& item : drawing.items) {
+        const auto* area = std::get_if<PathItem>(&item.shape);
+        if (area == nullptr || !area->filled || area->fill.color != ColorRole::Good) {
+            continue;
+        }
+        areas.emplace_back();
+        for (const auto& [node, card] : layOutNodes(run.about, run.state, options).nodes) {
+            const auto at = card.centre();
+            bool inside = false;
+            for (std::size_t i = 0; i < area->points.size(); ++i) {
+                const auto a = area->points[i];
+                const auto b = area->points[(i + 1) % area->points.size()];
+                inside ^= (a.y > at.y) != (b.y > at.y)
+                    && at.x < a.x + (b.x - a.x) * (at.y - a.y) / (b.y - a.y);
+            }
+            if (inside) {
+                areas.back().push_back(static_cast<int>(node.value));
+            }
+        }
+    }
+    EXPECT_THAT(allTexts(drawing), Contains("quorum").Times(static_cast<int>(areas.size())));
+    return areas;
+}
+
+TEST(StagedNodes, GroupsOverlapAtTheNodeThatTheyShare)
+{
+    EXPECT_THAT(nodesInGroupAreas("cluster raft nodes=5", {{1, 2, 4}, {3, 4, 5}}),
+                ElementsAre(ElementsAre(1, 2, 4), ElementsAre(3, 4, 5)));
+}
+
+TEST(StagedNodes, AGroupDoesNotIncludeANodeBetweenItsMembers)
+{
+    // The three participants stand in one row.
+    EXPECT_THAT(nodesInGroupAreas("cluster two_phase_commit participants=3", {{2, 4}}),
+                ElementsAre(ElementsAre(2), ElementsAre(4)));
+}
+
 TEST(DuelView, HasTwoLinesThatOutbidEachOther)
 {
     const WholeBoard whole(duelWith("0ms", "18ms"), "duel");

@@ -263,6 +263,14 @@ draw value "{value} ago" since (kind == request))"));
     EXPECT_EQ(story.gaugesAt(1)[3].text, "2 ms ago");
 }
 
+TEST(StageGauges, AGroupHasOneTagAndNeedsNoRoomOnCards)
+{
+    StagedStory story(stagedStory("stage nodes\ndraw group \"followers\" on follower"));
+    EXPECT_THAT(gaugeTexts(story.gaugesAt(0)), ElementsAre("followers", "followers"));
+    EXPECT_THAT(story.drawnAt(0), Contains("followers").Times(1));
+    EXPECT_EQ(story.director.stagingAt({})->gaugesOnCards, 0U);
+}
+
 TEST(StageGauges, StandBelowAPictureWithoutNodes)
 {
     StagedStory story(stagedStory("stage nodes\ndraw mark \"leads\" on leader as mark",

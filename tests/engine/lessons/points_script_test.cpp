@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/staged_stops.h"
 
-/// The core lessons of five paths have one picture, and it draws what their text is about.
+/// Lessons have one picture, and it draws what their text is about.
 namespace lightcone::render {
 namespace {
 
@@ -24,6 +24,8 @@ const std::vector<DrawnPoint> drawnPoints{
     {"two_phase_commit/money_gets_lost", "A bank keeps", "in all: 100 + 100 = 200",
      ColorRole::Good},
     {"two_phase_commit/money_gets_lost", "10 have left", "in all: 90 + 100 = 190", ColorRole::Bad},
+    {"two_phase_commit/money_gets_lost", "or neither", "now: 90 + 100 = 190", ColorRole::Good},
+    {"two_phase_commit/cooperative_termination", "was lost", "in doubt, locked", ColorRole::Bad},
     {"two_phase_commit/a_commit", "Both vote yes", "in doubt, locked", ColorRole::Bad},
     {"two_phase_commit/a_no_vote", "p1 has said yes", "said yes, locked", ColorRole::Bad},
     {"two_phase_commit/a_yes_is_forced", "has asked for votes", "not on disk"},
@@ -32,6 +34,7 @@ const std::vector<DrawnPoint> drawnPoints{
     {"two_phase_commit/locks_until_the_end", "keeps its locks", "wants a"},
     {"two_phase_commit/a_deadlock", "has locked a", "T2"},
     {"saga/half_a_trip", "This is half a trip", "1 seat taken for nobody", ColorRole::Bad},
+    {"saga/half_a_trip", "said no again", "second seat given back", ColorRole::Good},
     {"saga/book_a_trip", "The trip is booked", "completed"},
     {"saga/the_card_is_declined", "The room is free", "compensating"},
     {"saga/past_the_pivot", "could not send", "cannot undo"},
@@ -41,8 +44,11 @@ const std::vector<DrawnPoint> drawnPoints{
     {"saga/the_same_order_choreographed", "The room is taken", "4 free rooms", ColorRole::Calm},
     {"saga/a_dirty_read", "A moment later", "dirty read of 20"},
     {"saga/a_semantic_lock", "carries a mark", "balance is locked"},
+    {"replication/quorums_that_meet", "share a node", "write quorum", ColorRole::Calm},
+    {"replication/quorums_that_meet", "share a node", "read quorum", ColorRole::Good},
+    {"partitioning/too_much_for_one", "cannot keep up", "limit of one server: 100", ColorRole::Bad},
     {"partitioning/too_much_for_one", "three keys now", "shard 3"},
-    {"partitioning/a_scan_of_ranges", "put both answers", "the last request needed 2 of 3 nodes"},
+    {"partitioning/a_scan_of_ranges", "s3 was not asked", "the last request needed 2 of 3 nodes"},
     {"partitioning/where_is_a_key", "This is hash partitioning", "plum"},
     {"partitioning/a_scan_of_hashes", "The same scan", "the last request needed 3 of 3 nodes"},
     {"partitioning/a_fourth_node_modulo", "All moves are done", "19 of 26 keys moved"},
@@ -52,13 +58,14 @@ const std::vector<DrawnPoint> drawnPoints{
     {"partitioning/a_handover", "Only a little", "transferred"},
     {"load_balancer/one_server_is_not_enough", "After one second", "arriving: 70/s"},
     {"load_balancer/by_chance", "Look at the last choices", "recent picks"},
-    {"load_balancer/taking_turns", "has a quarter", "25 %"},
+    {"load_balancer/taking_turns", "has about a quarter", "25 %"},
     {"load_balancer/the_smooth_sequence", "has won twice", "-4"},
     {"load_balancer/the_same_load", "stay nearly equal", "lb1"},
     {"load_balancer/one_slow_backend", "Since then", "10× slower"},
     {"load_balancer/reported_load", "Even such reports", "lb2 was told"},
     {"load_balancer/three_regions", "American backends serve", "40 ms"},
     {"load_balancer/healthy_but_useless", "have not noticed", "failing · ejected"},
+    {"load_balancer/the_herd", "won the tie", "reported"},
     {"etcd/a_stale_read", "have confirmed x=2", "out of date", ColorRole::Bad},
     {"redis/a_lost_write", "have elected one", "leads the failover"},
     {"postgres/a_cancelled_commit", "success with a warning", "done, with a warning"},
@@ -84,6 +91,32 @@ TEST(CoreLessons, DrawTheirPointsInOnePicture)
                                                          testing::Field(&Gauge::color, *color))))
                 << name;
         }
+    }
+}
+
+TEST(CoreLessons, DrawANodeOnlyWhenATextIntroducesIt)
+{
+    struct Introduction
+    {
+        const char* lesson;
+        const char* node;
+        const char* saying;
+    };
+    for (const auto& [name, node, saying] : {
+             Introduction{"load_balancer/one_server_is_not_enough", "b2", "add two servers"},
+             {"load_balancer/one_server_is_not_enough", "lb1", "is a load balancer"},
+             {"paxos/two_answers", "Ben", "Ben asks"},
+             {"paxos/one_proposer", "c2", "Another client"},
+             {"two_phase_commit/money_gets_lost", "tm1", "tm1 passes"},
+             {"replication/one_copy", "customer", "A customer buys"},
+         }) {
+        StagedLesson lesson(name, false);
+        const auto first = std::ranges::find_if(lesson.texts, [&, label = node](const auto& text) {
+            const auto drawn = allTexts(lesson.picturesAt(text.at, laptop, &text).front());
+            return std::ranges::count(drawn, label) > 0;
+        });
+        ASSERT_NE(first, lesson.texts.end()) << name;
+        EXPECT_THAT(first->text, testing::HasSubstr(saying)) << name << " draws " << node;
     }
 }
 

@@ -219,6 +219,21 @@ TEST_P(FirstLessons, HaveShortSteps)
     EXPECT_LE(allWords, 14 * steps) << "more than 14 words a step on average";
 }
 
+TEST_P(FirstLessons, OfAProtocolShowOnePictureAtEachStop)
+{
+    const auto lessons = firstLessonsOfPaths().at(GetParam());
+    for (const auto& name : session::onlySimulated(lessons)) {
+        StagedLesson lesson(name, false);
+        if (lesson.recording.trace->about().card.id != GetParam()) {
+            continue; // a path across the protocols
+        }
+        for (const auto& text : lesson.texts) {
+            EXPECT_TRUE(stagingOf(lesson.wordsAt(text.at)).hasSinglePicture())
+                << name << ": " << text.text;
+        }
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Shipped, FirstLessons, testing::ValuesIn(test::sampleOf(allPathNames())),
                          [](const auto& each) { return each.param; });
 

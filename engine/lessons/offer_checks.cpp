@@ -1,6 +1,7 @@
 #include "engine/lessons/offer_checks.h"
 
 #include "engine/lessons/controls.h"
+#include "engine/lessons/puzzles/puzzle_checks.h"
 #include "engine/lessons/tasks/student_branch.h"
 #include "engine/lessons/tasks/task_checker.h"
 #include "engine/session/runner/recording.h"
@@ -173,6 +174,9 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
         diagnostics.add(checker, checker ? 0 : checker.error().line, "task", task.text);
         diagnostics.add(checkSolutionSyntax(plan, task.solution), task.solutionLine, "task",
                         task.text);
+        if (task.isPuzzle()) {
+            diagnostics.add(checkPuzzleSyntax(plan, task), task.choicesLine, "task", task.text);
+        }
         for (const auto& button : task.buttons) {
             for (const auto& line : button.lines) {
                 diagnostics.add(readAct(plan, line), button.line, "button", button.label);
@@ -203,10 +207,13 @@ diagnoseOffers(const scenario::parser::PlanPtr& plan, const Progress& work)
         }
     }
     for (const auto& task : lesson.exercises.tasks) {
-        diagnostics.add(checkWaiting(lesson, task, work), task.line, "task", task.text);
+        diagnostics.add(task.isPuzzle() ? checkPuzzlePosition(lesson, task)
+                                        : checkWaiting(lesson, task, work),
+                        task.line, "task", task.text);
         if (!task.solution.empty()) {
-            diagnostics.add(checkSolution(lesson, task, work), task.solutionLine, "task",
-                            task.text);
+            diagnostics.add(task.isPuzzle() ? checkPuzzleSolution(lesson, task)
+                                            : checkSolution(lesson, task, work),
+                            task.solutionLine, "task", task.text);
         }
     }
     for (const auto& control : lesson.exercises.controls) {

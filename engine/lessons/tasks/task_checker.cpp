@@ -5,6 +5,7 @@
 #include "engine/lessons/tasks/task_condition.h"
 #include "engine/scenario/parser/suggestion.h"
 #include "engine/session/runner/linearizability.h"
+#include "engine/session/stepping/allowed_choices.h"
 
 #include <algorithm>
 #include <array>
@@ -118,6 +119,13 @@ public:
         auto verbs = forbidden ? allowedVerbs(task.allowedVerbs) : forbidden.error();
         if (!verbs) {
             return verbs.error();
+        }
+        if (task.isPuzzle()) {
+            auto allowed = session::AllowedChoices::parse(task.choices, m_trace->about(), m_after);
+            if (!allowed) {
+                return fail(allowed.error().message, task.choicesLine);
+            }
+            m_allowed = std::move(*allowed);
         }
         m_forbidden = std::move(*forbidden);
         m_verbs = std::move(*verbs);
@@ -253,6 +261,9 @@ private:
                 ? node::payloadIf<node::Text>(event.payload.get())
                 : nullptr) {
             checkAct(act->text, m_checkedUpTo);
+        } else if (m_allowed && m_allowed->wasPlayed(*m_trace, m_checkedUpTo)) {
+            say({"run"});
+            end(TaskStatus::State::Failed, m_checkedUpTo);
         }
     }
 
@@ -261,6 +272,9 @@ private:
         if (!m_verbs.empty()
             && std::ranges::count(m_verbs, faults::actions::splitVerb(line).word) == 0) {
             say({line, m_only.failureText});
+            end(TaskStatus::State::Failed, id);
+        } else if (m_allowed && !m_allowed->allows(line)) {
+            say({line});
             end(TaskStatus::State::Failed, id);
         }
     }
@@ -347,6 +361,7 @@ private:
     std::vector<TaskCondition> m_forbidden;
     std::vector<std::string> m_verbs;
     scenario::parser::ConditionSpec m_only;
+    std::optional<session::AllowedChoices> m_allowed; ///< set for a puzzle
     trace::ClusterState m_setup; ///< as of the newest change of a node's life or of the network
     TaskStatus m_status;
 };

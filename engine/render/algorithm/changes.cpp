@@ -1,3 +1,5 @@
+#include "engine/render/algorithm/changes.h"
+
 #include "engine/describe/diff.h"
 #include "engine/render/algorithm/explanation.h"
 #include "engine/render/drawing/meaning.h"
@@ -11,27 +13,6 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t maxChangesOfField = 3;
-
-/// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
-std::string readablePath(const describe::Value& field, std::string_view path,
-                         const trace::RunInfo& about)
-{
-    using describe::ShapeKind;
-    std::string text;
-    for (const auto* value = &field; !path.empty();) {
-        const auto step = trace::takeUpTo(path, ".");
-        const auto* shape =
-            value != nullptr && value->held().exists() ? value->held().shape().get() : nullptr;
-        const auto member = shape != nullptr && shape->key && shape->key->kind == ShapeKind::Node
-            ? describe::plainNames().find(step)
-            : std::nullopt;
-        if (shape == nullptr || shape->kind != ShapeKind::List) {
-            text += "." + (member ? about.nameOf(*member) : std::string(step));
-        }
-        value = shape != nullptr ? value->find(step) : nullptr;
-    }
-    return text;
-}
 
 /// Returns a measured number with at most three digits and decimals, and nullopt for any other
 /// value.
@@ -112,6 +93,27 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
 }
 
 } // namespace
+
+/// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
+std::string readablePath(const describe::Value& field, std::string_view path,
+                         const trace::RunInfo& about)
+{
+    using describe::ShapeKind;
+    std::string text;
+    for (const auto* value = &field; !path.empty();) {
+        const auto step = trace::takeUpTo(path, ".");
+        const auto* shape =
+            value != nullptr && value->held().exists() ? value->held().shape().get() : nullptr;
+        const auto member = shape != nullptr && shape->key && shape->key->kind == ShapeKind::Node
+            ? describe::plainNames().find(step)
+            : std::nullopt;
+        if (shape == nullptr || shape->kind != ShapeKind::List) {
+            text += "." + (member ? about.nameOf(*member) : std::string(step));
+        }
+        value = shape != nullptr ? value->find(step) : nullptr;
+    }
+    return text;
+}
 
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
                                                   const describe::Value& after,

@@ -79,6 +79,11 @@ std::vector<std::string> mainRequestSamplesOf(const trace::RunInfo& about)
     return samples;
 }
 
+bool isFreeClient(const trace::RunInfo& about, const trace::NodeState& node)
+{
+    return isClient(node.id) && trace::CardEvaluator(about, node).holds("phase=idle and !queued");
+}
+
 NodeId freeClientOf(const trace::RunInfo& about, const trace::ClusterState& state)
 {
     if (!trace::capabilitiesOf(about).seesStart) {
@@ -89,8 +94,7 @@ NodeId freeClientOf(const trace::RunInfo& about, const trace::ClusterState& stat
     const bool takesLast = about.clients.size() > maxClientCards;
     NodeId chosen;
     for (const auto& node : state.nodes) {
-        if (isClient(node.id) && (takesLast || !chosen)
-            && trace::CardEvaluator(about, node).holds("phase=idle and !queued")) {
+        if ((takesLast || !chosen) && isFreeClient(about, node)) {
             chosen = node.id;
         }
     }

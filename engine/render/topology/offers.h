@@ -28,6 +28,9 @@ std::vector<std::string> requestSamplesOf(const trace::RunInfo&);
 /// Returns the first few of requestSamplesOf(), for lists and menus with little space.
 std::vector<std::string> mainRequestSamplesOf(const trace::RunInfo&);
 
+/// Returns true if the node is a client that can start a request at once.
+bool isFreeClient(const trace::RunInfo&, const trace::NodeState&);
+
 /// Returns a client that can start a request at once. Returns none if all clients are busy, or if
 /// the run's source chooses the client.
 NodeId freeClientOf(const trace::RunInfo&, const trace::ClusterState&);

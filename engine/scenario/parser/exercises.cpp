@@ -99,7 +99,8 @@ public:
         m_task = {.text = entry.text,
                   .hint = partOf(entry, "hint"),
                   .solution = linesIn(entry, "solution"),
-                  .line = entry.line};
+                  .line = entry.line,
+                  .choices = linesIn(entry, "choices")};
         for (const auto& part : entry.parts) {
             take(part);
         }
@@ -149,6 +150,8 @@ private:
             m_typos.push_back({part.line, "expected 'button: TEXT' above 'do:'"});
         } else if (key == "solution" && m_task.solutionLine == 0) {
             m_task.solutionLine = part.line;
+        } else if (key == "choices") {
+            m_task.choicesLine = part.line;
         }
     }
 
@@ -264,7 +267,7 @@ std::vector<std::string> partsOfEntry(std::string_view key)
     }
     if (key == "task") {
         return {"goal",  "hint", "solution", "and",    "then", "for",
-                "never", "only", "else",     "button", "do"};
+                "never", "only", "else",     "button", "do",   "choices"};
     }
     if (key == "control") {
         return {"set", "do", "switch", "slider", "better", "from", "figure", "span"};

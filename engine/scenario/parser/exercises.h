@@ -60,6 +60,12 @@ struct Task
     std::vector<std::string> solution{};
     std::size_t line = 0;
     std::size_t solutionLine = 0;
+    /// The kinds of choices that a puzzle allows, such as "deliver" and "crash n1".
+    std::vector<std::string> choices{};
+    std::size_t choicesLine = 0;
+
+    /// In a puzzle, the player steps manually to exploit the lesson's injected bug.
+    [[nodiscard]] bool isPuzzle() const { return !choices.empty(); }
 };
 
 struct ControlChoice

@@ -46,6 +46,7 @@ public:
         , m_vocabulary(vocabulary)
         , m_rounds(recentRoundsOf(m_trace, std::min(point.event, EventId(m_trace.size()))))
     {
+        m_list.allowed = point.allowed;
     }
 
     ChoiceList build(std::vector<Choice> choices) &&
@@ -63,7 +64,7 @@ public:
         numberEntries();
         m_list.proposed = proposedEntry(soonestTimer);
         for (const auto& choice : choices) {
-            if (choice.message && choice.blocker == Choice::Blocker::None) {
+            if (choice.message && choice.blocker == Choice::Blocker::None && !m_list.allowed) {
                 m_list.deliverLines.push_back(choice.line);
             }
         }
@@ -102,6 +103,9 @@ private:
             return {Kind::Nodes};
         case Choice::Kind::Request:
             return {Kind::Requests};
+        case Choice::Kind::Crash:
+        case Choice::Kind::Restart:
+            return {Kind::Crashes};
         case Choice::Kind::Message:
             break;
         default:
@@ -113,7 +117,7 @@ private:
         if (!served.empty()) {
             return {Kind::Messages, served.back()};
         }
-        return {choice.isRoutine ? Kind::Heartbeats : Kind::Messages};
+        return {choice.isRoutine && !m_list.allowed ? Kind::Heartbeats : Kind::Messages};
     }
 
     /// Groups of one kind keep the order of their first choices.
@@ -153,6 +157,9 @@ private:
             return labelOfTimer("retry", m_vocabulary);
         case Choice::Kind::Arrival:
             return labelOfTimer("arrival", m_vocabulary);
+        case Choice::Kind::Crash:
+        case Choice::Kind::Restart:
+            return nameOfPuzzleChoice(m_trace, choice.line, m_vocabulary);
         default:
             return isInTrace(choice) ? labelOfMessage(m_trace, choice.message, m_vocabulary)
                                      : choice.name;
@@ -177,13 +184,13 @@ private:
 
     [[nodiscard]] ChoiceEntry entryOf(const Choice& choice) const
     {
-        const bool isRequest = choice.kind == Choice::Kind::Request;
+        const bool isUsersAct = choice.kind >= Choice::Kind::Request;
         ChoiceEntry entry{.choice = choice,
                           .lines = {choice.line},
                           .label = labelOf(choice),
                           .route = nameOf(choice.node),
                           .remark = remarkOf(choice),
-                          .color = isRequest ? ColorRole::Text : ColorRole::Cursor,
+                          .color = isUsersAct ? ColorRole::Text : ColorRole::Cursor,
                           .group = m_list.groups.size()};
         if (choice.message) {
             entry.route = nameOf(choice.from) + " → " + entry.route;
@@ -193,8 +200,8 @@ private:
                 ? ColorRole::Muted
                 : render::labelOf(m_trace, choice.message, m_vocabulary).color;
         }
-        entry.head = isRequest ? entry.label : entry.route;
-        entry.detail = isRequest ? std::string() : entry.label;
+        entry.head = isUsersAct ? entry.label : entry.route;
+        entry.detail = isUsersAct ? std::string() : entry.label;
         return entry;
     }
 
@@ -227,6 +234,8 @@ private:
             return m_vocabulary.translate("Timers");
         case Kind::Requests:
             return m_vocabulary.translate("Send a request");
+        case Kind::Crashes:
+            return m_vocabulary.translate("Crashes");
         case Kind::Blocked:
             return sentence("Waiting: {1}", first.remark);
         default:
@@ -263,6 +272,9 @@ private:
         ChoiceGroup group{key.kind};
         for (const auto& choice : choices) {
             entries.push_back(entryOf(choice));
+            if (m_list.allowed) {
+                continue;
+            }
             if (choice.message) {
                 group.dropLines.push_back(lineOf(faults::actions::Verb::DropMessage,
                                                  "#" + std::to_string(choice.message.value)));
@@ -362,7 +374,7 @@ std::vector<render::PendingMark> pendingMarksOf(const ChoiceList& list, std::siz
     std::vector<render::PendingMark> marks;
     for (std::size_t i = 0; i < list.entries.size(); ++i) {
         const auto& entry = list.entries[i];
-        if (entry.isBundle) {
+        if (entry.isBundle || list.groups[entry.group].kind == ChoiceGroup::Kind::Crashes) {
             continue;
         }
         const bool isHeld = entry.choice.blocker == Choice::Blocker::Held;

@@ -21,6 +21,7 @@ struct ChoiceGroup
         Timers,
         Blocked, ///< messages that wait for a node, a link or the user
         Requests,
+        Crashes, ///< also restarts
     };
 
     Kind kind = Kind::Messages;
@@ -31,7 +32,7 @@ struct ChoiceGroup
     std::vector<std::string> dropLines{};
 
     /// Returns true if the group's choices share one row.
-    [[nodiscard]] bool isRow() const { return kind == Kind::Timers || kind == Kind::Requests; }
+    [[nodiscard]] bool isRow() const { return kind == Kind::Timers || kind >= Kind::Requests; }
 };
 
 /// One choice, or a *bundle* that stands for all heartbeats in flight.
@@ -67,10 +68,13 @@ struct ChoiceList
     std::optional<std::size_t> recorded{};
     /// The acts that deliver all messages that can arrive, in the order in which they were sent.
     std::vector<std::string> deliverLines{};
+    /// Set in a puzzle. Each message then counts as a choice, so the list has no bundle, and no
+    /// acts for several messages.
+    std::shared_ptr<const AllowedChoices> allowed{};
 };
 
 /// Returns the list for a moment: syncs, messages by round with the oldest first, heartbeats,
-/// timers, messages that cannot arrive, and requests.
+/// timers, messages that cannot arrive, requests, and crashes.
 ChoiceList listChoices(const BranchPoint&, const StopRules&, const render::Vocabulary&);
 
 /// Returns what the message diagram draws for the entries. An index refers to the list's entries.

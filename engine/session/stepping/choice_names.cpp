@@ -5,6 +5,8 @@
 #include "engine/render/algorithm/rule_template.h"
 #include "engine/render/drawing/label.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include <algorithm>
 
 namespace lightcone::session {
@@ -131,6 +133,19 @@ std::string nameOfChoice(const trace::Trace& trace, const std::vector<std::strin
                                                  ? "Drop {1} messages"
                                                  : "Deliver {1} messages"),
                         {std::to_string(chosen.size())});
+}
+
+std::string nameOfPuzzleChoice(const trace::Trace& trace, const std::string& line,
+                               const render::Vocabulary& vocabulary)
+{
+    const auto life = actOfForm<faults::actions::NodeAction>(line);
+    if (life && (life->verb == Verb::Crash || life->verb == Verb::Restart)) {
+        return boost::replace_first_copy(
+            vocabulary.translate(life->verb == Verb::Crash ? "Crash {node}" : "Restart {node}"),
+            "{node}", displayNameOf(trace.about(), life->node, vocabulary));
+    }
+    const auto name = nameOfSingleAct(trace, line, vocabulary);
+    return name.empty() ? line : name;
 }
 
 std::string choiceLineOf(const trace::Trace& trace, EventId act)

@@ -21,6 +21,10 @@ std::string labelOfTimer(std::string_view timer, const render::Vocabulary&);
 std::string nameOfChoice(const trace::Trace&, const std::vector<std::string>& lines,
                          const render::Vocabulary&);
 
+/// Like nameOfChoice() for one act, but also names a crash or a restart, and is never empty.
+std::string nameOfPuzzleChoice(const trace::Trace&, const std::string& line,
+                               const render::Vocabulary&);
+
 /// Returns the line with which the list of choices does what a recorded act has done. For example,
 /// "deliver Prepare from n1 to n3" becomes "pick #21".
 std::string choiceLineOf(const trace::Trace&, EventId act);

@@ -4,6 +4,7 @@
 #include "engine/render/topology/offers.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/sources/simulated/joined_states.h"
+#include "engine/session/stepping/allowed_choices.h"
 #include "engine/session/stepping/complete_step.h"
 #include "engine/sim/lines.h"
 
@@ -119,6 +120,10 @@ std::vector<Choice> choicesAt(const BranchPoint& point)
         addHiddenEvents(*run, choices);
     }
     const auto& about = point.trace->about();
+    if (point.allowed) {
+        point.allowed->applyTo(choices, about, state);
+        return choices;
+    }
     const auto client = render::freeClientOf(about, state);
     if (client || !run) {
         for (const auto& sample : render::mainRequestSamplesOf(about)) {

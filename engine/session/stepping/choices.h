@@ -22,6 +22,8 @@ struct Choice
         ClientTimeout, ///< a client's timeout, or the end of its pause
         Arrival, ///< the next request of an open-loop load
         Request, ///< a new request of a free client
+        Crash, ///< listed only in a puzzle, like Restart
+        Restart,
     };
     /// Why the event would not simply happen.
     enum class Blocker : std::uint8_t { None, Held, LinkCut, ReceiverDown, Paused };
@@ -46,6 +48,8 @@ struct Choice
 /// Returns the messages in flight and the armed timers of a state, soonest first.
 std::vector<Choice> choicesIn(const trace::Trace&, const trace::ClusterState&);
 
+class AllowedChoices;
+
 /// A moment of a branch, from which the run can continue.
 struct BranchPoint
 {
@@ -53,6 +57,7 @@ struct BranchPoint
     std::shared_ptr<const trace::StateSource> states{};
     EventId event{}; ///< stands for the end of the step that this event belongs to
     Instant now{}; ///< the branch's current time, which counts only after its last event
+    std::shared_ptr<const AllowedChoices> allowed{}; ///< nullptr outside a puzzle
 };
 
 /// Returns all that can happen next, soonest first, and then a few requests that the run's mode

@@ -122,43 +122,6 @@ std::string openRoundAt(const trace::Trace& trace, EventId at, const render::Voc
     return {};
 }
 
-/// Messages from one node with the same label share a line.
-std::vector<std::string> sendsOf(const Preview& preview, const render::Vocabulary& vocabulary)
-{
-    struct SimilarSends
-    {
-        NodeId from;
-        std::string label;
-        std::vector<std::string> receivers;
-    };
-    const auto& trace = *preview.trace;
-    const auto name = [&](NodeId node) {
-        return render::displayNameOf(trace.about(), node, vocabulary);
-    };
-    std::vector<SimilarSends> groups;
-    trace::forEach(trace, preview.first, EventId(trace.size()),
-                   [&](EventId id, const trace::Event& event) {
-                       if (event.kind != trace::Kind::Send) {
-                           return;
-                       }
-                       auto label = render::labelOf(trace, id, vocabulary).text;
-                       const auto same = std::ranges::find_if(groups, [&](const auto& each) {
-                           return each.from == event.node && each.label == label;
-                       });
-                       if (same != groups.end()) {
-                           same->receivers.push_back(name(event.peer));
-                       } else {
-                           groups.push_back({event.node, std::move(label), {name(event.peer)}});
-                       }
-                   });
-    std::vector<std::string> lines;
-    lines.reserve(groups.size());
-    for (const auto& [from, label, receivers] : groups) {
-        lines.push_back(fmt::format("{} → {}: {}", name(from), fmt::join(receivers, ", "), label));
-    }
-    return lines;
-}
-
 /// Adds the first few items as one line of the summary.
 void addItems(PreviewSummary& summary, std::string_view pattern, std::vector<std::string> items,
               const render::Vocabulary& vocabulary)
@@ -245,6 +208,41 @@ StepHeadline latestHeadline(const render::ExplanationContext& context)
     return headline;
 }
 
+std::vector<std::string> sentMessagesOf(const trace::Trace& trace, EventId first, EventId last,
+                                        const render::Vocabulary& vocabulary)
+{
+    struct SimilarSends
+    {
+        NodeId from;
+        std::string label;
+        std::vector<std::string> receivers;
+    };
+    const auto name = [&](NodeId node) {
+        return render::displayNameOf(trace.about(), node, vocabulary);
+    };
+    std::vector<SimilarSends> groups;
+    trace::forEach(trace, first, last, [&](EventId id, const trace::Event& event) {
+        if (event.kind != trace::Kind::Send) {
+            return;
+        }
+        auto label = render::labelOf(trace, id, vocabulary).text;
+        const auto same = std::ranges::find_if(groups, [&](const auto& each) {
+            return each.from == event.node && each.label == label;
+        });
+        if (same != groups.end()) {
+            same->receivers.push_back(name(event.peer));
+        } else {
+            groups.push_back({event.node, std::move(label), {name(event.peer)}});
+        }
+    });
+    std::vector<std::string> lines;
+    lines.reserve(groups.size());
+    for (const auto& [from, label, receivers] : groups) {
+        lines.push_back(fmt::format("{} → {}: {}", name(from), fmt::join(receivers, ", "), label));
+    }
+    return lines;
+}
+
 PreviewSummary summaryOf(const Preview& preview, const render::Vocabulary& vocabulary)
 {
     const auto& trace = *preview.trace;
@@ -278,7 +276,8 @@ PreviewSummary summaryOf(const Preview& preview, const render::Vocabulary& vocab
     summary.outcome = title.empty()
         ? vocabulary.translate("Then: only time passes")
         : render::fillNumbered(vocabulary.translate("Then: {1}"), {title});
-    addItems(summary, "Sends: {1}", sendsOf(preview, vocabulary), vocabulary);
+    addItems(summary, "Sends: {1}", sentMessagesOf(trace, preview.first, last, vocabulary),
+             vocabulary);
     return summary;
 }
 

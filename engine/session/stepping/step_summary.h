@@ -28,6 +28,10 @@ StepHeadline headlineOfStep(const render::ExplanationContext&, EventId);
 /// a step: a node's step, a client's request or its outcome, the loss of a message, or a fault.
 StepHeadline latestHeadline(const render::ExplanationContext&);
 
+/// Returns a line such as "n1 → n2, n3: Commit" for each sender and label among the events.
+std::vector<std::string> sentMessagesOf(const trace::Trace&, EventId first, EventId last,
+                                        const render::Vocabulary&);
+
 /// What a choice would do, as lines of text.
 struct PreviewSummary
 {

@@ -1,6 +1,7 @@
 #include "engine/session/stepping/stepper_state.h"
 
 #include "engine/faults/actions/verbs.h"
+#include "engine/session/stepping/allowed_choices.h"
 
 #include <algorithm>
 #include <utility>
@@ -24,7 +25,8 @@ SteppingMoment steppingMomentAt(const BranchPoint& point, const StopRules& rules
 {
     return {listChoices(point, rules, vocabulary),
             latestHeadline({*point.trace, point.states.get(), point.event, vocabulary}),
-            choiceCountAt(*point.trace, point.event, rules)};
+            point.allowed ? point.allowed->choiceActsIn(*point.trace, point.event).size()
+                          : choiceCountAt(*point.trace, point.event, rules)};
 }
 
 StepperState::StepperState(std::shared_ptr<const SteppingMoment> moment)
@@ -79,6 +81,15 @@ std::optional<std::size_t> StepperState::entryWithNumber(std::size_t number) con
 
 std::vector<std::string> StepperState::linesOf(StepCommand command) const
 {
+    auto lines = unrestrictedLinesOf(command);
+    if (const auto& allowed = list().allowed) {
+        std::erase_if(lines, [&](const std::string& line) { return !allowed->allows(line); });
+    }
+    return lines;
+}
+
+std::vector<std::string> StepperState::unrestrictedLinesOf(StepCommand command) const
+{
     using faults::actions::Verb;
     const auto* entry = selectedEntry();
     if (entry == nullptr) {
@@ -129,6 +140,9 @@ std::vector<std::size_t> StepperState::missingPreviews() const
 
 void StepperState::setPreview(std::size_t index, std::optional<PreviewSummary> preview)
 {
+    if (preview && list().allowed) {
+        preview->violations.clear(); // they would give the puzzle's solution away
+    }
     m_previews[index] = std::move(preview);
 }
 

@@ -57,7 +57,8 @@ public:
     [[nodiscard]] std::optional<std::size_t> entryOfMessage(EventId message) const;
     [[nodiscard]] std::optional<std::size_t> entryWithNumber(std::size_t number) const;
 
-    /// Returns the acts of a command; none if the command does not apply to the selected entry.
+    /// Returns the acts of a command; none if the command does not apply to the selected entry, or
+    /// if a puzzle does not allow it.
     [[nodiscard]] std::vector<std::string> linesOf(StepCommand) const;
 
     /// Returns the entries that should get a preview next, the most urgent one last.
@@ -69,6 +70,8 @@ public:
     [[nodiscard]] bool awaitsPreview() const;
 
 private:
+    [[nodiscard]] std::vector<std::string> unrestrictedLinesOf(StepCommand) const;
+
     std::shared_ptr<const SteppingMoment> m_moment;
     std::size_t m_selected;
     std::map<std::size_t, std::optional<PreviewSummary>> m_previews;

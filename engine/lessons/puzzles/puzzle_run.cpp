@@ -1,0 +1,87 @@
+#include "engine/lessons/puzzles/puzzle_run.h"
+
+#include "engine/lessons/puzzles/named_choices.h"
+#include "engine/lessons/tasks/task_checker.h"
+#include "engine/lessons/variation.h"
+#include "engine/scenario/parser/bug_settings.h"
+#include "engine/session/runner/simulation_states.h"
+#include "engine/session/stepping/complete_step.h"
+
+#include <algorithm>
+
+namespace lightcone::lessons {
+namespace {
+
+Result<scenario::parser::PlanPtr> planOfPuzzle(const scenario::parser::Scenario& lesson,
+                                               PuzzleRun::Protocol protocol)
+{
+    // A saved attempt has the player's actions too.
+    auto scenario = scenario::parser::parseScenario(lessonWithLines(lesson, {}), lesson.file);
+    auto plan = scenario ? preparePlan(*scenario) : scenario.error();
+    if (plan && injectedBugOf(**plan) == nullptr) {
+        return fail("expected 'mistake=NAME' in the cluster line of a puzzle");
+    }
+    return !plan || protocol == PuzzleRun::Protocol::WithBug
+        ? plan
+        : preparePlan(*scenario, {{"mistake", "none"}});
+}
+
+} // namespace
+
+Result<PuzzleRun> PuzzleRun::start(const scenario::parser::Scenario& lesson,
+                                   const scenario::parser::Task& task, Protocol protocol)
+{
+    const auto plan = planOfPuzzle(lesson, protocol);
+    if (!plan) {
+        return plan.error();
+    }
+    PuzzleRun run;
+    run.m_task = task;
+    run.m_simulation = std::make_unique<session::TracedSimulation>(*plan);
+    while (!run.runner().isOver() && run.m_simulation->advance()) {
+        run.m_simulation->closeQuestion();
+    }
+    for (const auto& failure : run.runner().failures()) {
+        if (failure.line != 0) { // the bug may already have violated an invariant
+            return fail((protocol == Protocol::Correct ? "without the bug, " : "")
+                        + failure.sentence());
+        }
+    }
+    auto allowed = session::AllowedChoices::parse(task.choices, (*plan)->about, run.last());
+    if (!allowed) {
+        return allowed.error();
+    }
+    run.m_allowed = std::make_shared<const session::AllowedChoices>(std::move(*allowed));
+    completeStep(*run.m_simulation, run.m_allowed->stepping());
+    return run;
+}
+
+session::BranchPoint PuzzleRun::point() const
+{
+    return {m_simulation->trace(),
+            std::make_shared<session::SimulationStates>(m_simulation->view()), last(),
+            runner().now(), m_allowed};
+}
+
+bool PuzzleRun::choose(const std::string& choice)
+{
+    const auto line = lineOfNamedChoice(choice, trace(), *m_allowed, last());
+    if (!line || !performUserAct(*m_simulation, *line)) {
+        return false;
+    }
+    completeStep(*m_simulation, m_allowed->stepping());
+    return true;
+}
+
+Result<TaskStatus> PuzzleRun::status() const
+{
+    const auto now = point();
+    auto checker = TaskChecker::create(m_task, now.trace, m_allowed->start());
+    if (!checker) {
+        return checker.error();
+    }
+    checker->advance(*now.states, now.event, {}, now.now);
+    return checker->status();
+}
+
+} // namespace lightcone::lessons

@@ -55,6 +55,10 @@ void LessonDriver::runUntilIdle()
             return;
         }
         for (const auto& command : output.commands) {
+            if (command.kind == LessonCommand::Kind::StepManually) {
+                m_core.setStepping(command.allowed ? command.allowed->stepping()
+                                                   : session::Stepping::Off);
+            }
             sendToSession(m_core, command);
             endCommand();
         }
@@ -79,7 +83,12 @@ Result<void> LessonDriver::executeLine(std::string_view line)
     if (!name) {
         return name.error();
     }
-    m_core.act({std::string(line), *name}, m_view->current()->last);
+    const session::UserAct act{std::string(line), *name};
+    if (m_machine.attempt().allowed) { // a puzzle's choice completes its step
+        m_core.actTogether({act}, m_view->current()->last, true);
+    } else {
+        m_core.act(act, m_view->current()->last);
+    }
     endCommand();
     m_machine.handleUserAct();
     m_problem.clear();

@@ -2,6 +2,7 @@
 
 #include "engine/lessons/outline.h"
 #include "engine/lessons/output.h"
+#include "engine/lessons/puzzles/puzzle_progress.h"
 #include "engine/render/topology/replay.h"
 #include "engine/scenario/pacing/pacing.h"
 
@@ -70,6 +71,12 @@ struct AttemptState
     std::optional<ChoiceComparison> comparison{};
     /// Pairs of control and choice that are postponed until the engine has executed all commands.
     std::vector<std::pair<std::size_t, std::size_t>> deferred{};
+
+    /// The choices that the task allows, if the task is a puzzle.
+    std::shared_ptr<const session::AllowedChoices> allowed{};
+    /// The player's choices when the player asked for the next choice.
+    std::optional<std::vector<std::string>> hintedChoices{};
+    bool returnsToSolution = false; ///< true while the machine undoes the player's other choices
 };
 
 /// The state machine of a lesson: its stops, questions, tries, tasks and controls. The machine has
@@ -114,6 +121,10 @@ public:
     /// Sets whether the reader has turned the stage lines off. If so, the messages that those lines
     /// hide take time again, from the next transition on.
     void setShowsEverything(bool everything) { m_showsEverything = everything; }
+
+    /// Sets whether the host has a list of choices. If so, a puzzle begins by itself at the
+    /// lesson's last text, and has its own sidebar. Otherwise a puzzle is a task like any other.
+    void setPlaysPuzzles(bool plays) { m_playsPuzzles = plays; }
 
     [[nodiscard]] LessonOutput takeOutput() { return std::exchange(m_output, {}); }
     [[nodiscard]] bool needsTime() const;
@@ -171,6 +182,10 @@ public:
     void showOtherRun(std::string scenario, std::string name);
     void showSolution();
     void showHint();
+    /// Shows a puzzle's second hint, until the player makes another choice.
+    void showNextChoice();
+    /// Undoes the choices that have left a puzzle's stored solution, and shows the next choice.
+    void returnToSolution();
     /// Continues from the current moment with another choice of an offered control.
     void choose(std::size_t control, std::size_t choice);
 
@@ -256,6 +271,10 @@ public:
     [[nodiscard]] std::optional<std::size_t> awaitedTask() const;
     /// Returns true if the reader has ever solved that task in this lesson.
     [[nodiscard]] bool isSolved(std::size_t task) const { return m_solved.contains(task); }
+    /// Returns the index of the lesson's first task that is a puzzle.
+    [[nodiscard]] std::optional<std::size_t> firstPuzzle() const;
+    /// Returns nullopt unless the current attempt is at a puzzle.
+    [[nodiscard]] std::optional<PuzzleProgress> puzzleProgress() const;
 
 private:
     using Command = LessonCommand::Kind;
@@ -369,6 +388,11 @@ private:
     void runUntilHoldEnds();
     void speedUpDuringHold();
 
+    // machine_puzzle.cpp: the beginning of a puzzle, and its hints
+    void beginPuzzleIfReached();
+    void restrictChoices(const scenario::parser::Task&);
+    void continueReturnToSolution();
+
     LessonTranslations m_translations;
     bool m_autoplay = false;
     bool m_animated = true;
@@ -403,6 +427,8 @@ private:
     bool m_wantsPlay = false; ///< true to start playback once the engine has executed all commands
     bool m_stepsManually = false;
     bool m_taskBeganStepping = false; ///< if true, manual stepping ends with the attempt
+    bool m_playsPuzzles = false;
+    bool m_hasBegunPuzzle = false; ///< true once a puzzle has begun by itself in this run
 
     AttemptState m_attempt;
     /// The branch of a resumed attempt. It is not forked from the lesson's branch, but has equal

@@ -29,16 +29,18 @@ std::size_t choiceAfter(const std::vector<std::string>& lines,
     return chosen;
 }
 
-/// A task needs manual stepping if its solution chooses which message arrives next.
+/// A task needs manual stepping if it is a puzzle, or if its solution chooses which message arrives
+/// next.
 bool needsManualStepping(const scenario::parser::Task& task)
 {
     using faults::actions::Verb;
-    return std::ranges::any_of(task.solution, [](const std::string& text) {
-        const auto line = scenario::parser::parseLine(text);
-        const auto* act = line ? std::get_if<scenario::parser::Act>(&line->statement) : nullptr;
-        return act != nullptr
-            && (verbOf(*act) == Verb::DeliverMessage || verbOf(*act) == Verb::Pick);
-    });
+    return task.isPuzzle() || std::ranges::any_of(task.solution, [](const std::string& text) {
+               const auto line = scenario::parser::parseLine(text);
+               const auto* act =
+                   line ? std::get_if<scenario::parser::Act>(&line->statement) : nullptr;
+               return act != nullptr
+                   && (verbOf(*act) == Verb::DeliverMessage || verbOf(*act) == Verb::Pick);
+           });
 }
 
 } // namespace
@@ -72,7 +74,8 @@ void LessonMachine::beginSteppingIfNeeded()
     if (m_attempt.task && needsManualStepping(offers().tasks[*m_attempt.task])) {
         m_taskBeganStepping = true;
         setStepsManually(true);
-        send({.kind = Command::StepManually, .number = 1});
+        restrictChoices(offers().tasks[*m_attempt.task]);
+        send({.kind = Command::StepManually, .number = 1, .allowed = m_attempt.allowed});
     }
 }
 
@@ -165,7 +168,7 @@ void LessonMachine::showHint()
 void LessonMachine::showSolution()
 {
     const auto task = m_attempt.task;
-    if (!task) {
+    if (!task || offers().tasks[*task].isPuzzle()) { // its hints show the solution step by step
         return;
     }
     resetAttempt();
@@ -388,8 +391,8 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
     }
     const auto& status = std::get<TaskStatus>(outcome);
     m_taskCheck.isBusy = false;
-    m_output.changed =
-        std::exchange(m_attempt.status, status) != status || status.holdsSince || m_output.changed;
+    m_output.changed = std::exchange(m_attempt.status, status) != status || status.holdsSince
+        || m_attempt.allowed || m_output.changed;
     if (status.state == TaskStatus::State::Solved && m_attempt.task) {
         setPlaying(false);
         send({Command::StopPlayback});

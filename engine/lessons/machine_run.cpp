@@ -109,7 +109,7 @@ void LessonMachine::forgetResumePoint()
     m_resumePoint.reset();
     m_asked.reset();
     m_repeatedAnswers.clear();
-    m_starting = m_plays = m_wantsPlay = false;
+    m_starting = m_plays = m_wantsPlay = m_hasBegunPuzzle = false;
     m_variant = PendingVariant::Nothing;
     hideNothing();
     m_stopIndex = 0;
@@ -176,6 +176,8 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     for (const auto& [control, choice] : std::exchange(m_attempt.deferred, {})) {
         choose(control, choice);
     }
+    beginPuzzleIfReached();
+    continueReturnToSolution();
     checkTask();
     speedUpDuringHold();
 }

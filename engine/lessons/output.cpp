@@ -39,6 +39,9 @@ void sendToSession(session::Session& session, const LessonCommand& command)
     case Kind::RunVariant:
         session.runVariant({command.scenario, command.text});
         break;
+    case Kind::Undo:
+        session.undo();
+        break;
     default:
         break;
     }
@@ -77,6 +80,9 @@ void sendToSession(session::SessionCore& core, const LessonCommand& command)
         break;
     case Kind::RunVariant:
         core.runVariant({command.scenario, command.text}, 1);
+        break;
+    case Kind::Undo:
+        core.undo();
         break;
     default:
         break;

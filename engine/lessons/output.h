@@ -8,11 +8,13 @@
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <variant>
 #include <vector>
 
 namespace lightcone::session {
+class AllowedChoices;
 class SessionCore;
 } // namespace lightcone::session
 
@@ -33,6 +35,7 @@ struct LessonCommand
         Fork, ///< at `event`, named `text`
         SwitchTo, ///< to the branch `number`
         RunVariant, ///< runs `scenario` on a branch named `text`
+        Undo,
 
         // For the player's controls and the views.
         StartPlayback, ///< from the cursor on, at the reader's pace
@@ -50,6 +53,8 @@ struct LessonCommand
     std::string text{};
     std::string scenario{};
     session::Pace pace{};
+    /// For StepManually: the choices of a puzzle; nullptr allows all choices.
+    std::shared_ptr<const session::AllowedChoices> allowed{};
 };
 
 /// Executes a command on the session. Ignores the commands for the player and the views.

@@ -2,6 +2,7 @@
 
 #include "engine/core/ascii.h"
 #include "engine/language/plural.h"
+#include "engine/lessons/puzzles/puzzle_sidebar.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/scenario/parser/line_kind.h"
@@ -45,7 +46,9 @@ public:
 
     LessonSidebar write()
     {
-        if (!m_machine.isOnLessonPath()) {
+        if (const auto progress = m_machine.puzzleProgress()) {
+            m_sidebar.entries = puzzleSidebarOf(m_machine, *progress, m_host);
+        } else if (!m_machine.isOnLessonPath()) {
             addAttempt();
         } else if (m_machine.hasEnded()) {
             addEnd();
@@ -308,7 +311,7 @@ private:
 
     void addSolutionLink(const scenario::parser::Task& task)
     {
-        if (!task.solution.empty()) {
+        if (!task.solution.empty() && !task.isPuzzle()) {
             add(Kind::Link, own("Show a solution"), "solution");
         }
     }
@@ -339,6 +342,15 @@ std::vector<std::string> followInTask(LessonMachine& machine, const scenario::pa
 {
     if (verb == "hint") {
         machine.showHint();
+    } else if (verb == "nextChoice") {
+        machine.showNextChoice();
+    } else if (verb == "returnToSolution") {
+        machine.returnToSolution();
+    } else if (verb == "takeNextChoice") {
+        const auto progress = machine.puzzleProgress();
+        if (progress && progress->nextLine) {
+            return {*progress->nextLine};
+        }
     } else if (verb == "solution" && !task.solution.empty()) {
         machine.showSolution();
     } else if (verb == "taskButton" && index < task.buttons.size()) {
@@ -364,6 +376,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Voc
     const auto& reported = machine.translations().translate;
     // While the reader works on a task, its text, buttons and hint need the room.
     const bool isIdle = machine.hasEnded()
+        && !(trial.allowed && all.tasks.size() == 1 && all.tries.empty())
         && (!trial.task || trial.mode != AttemptState::Mode::FreePlay
             || trial.status.state == TaskStatus::State::Solved);
     std::vector<OfferGroup> groups{{Kind::Tries, translateAndFill(vocabulary, "Try it"), isIdle}};

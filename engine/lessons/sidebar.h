@@ -24,6 +24,7 @@ struct SidebarEntry
         Note,
         Alarm,
         Paper, ///< the source whose section the text cites
+        Detail, ///< a sentence directly below its heading
         Bar, ///< a progress bar for LessonMachine::holdProgress()
         Metrics, ///< stands for LessonSidebar::compared
     };

@@ -14,7 +14,7 @@ using Phase = lessons::LessonMachine::Phase;
 /// By lessons::Entry::Kind.
 constexpr std::array classesOfEntries{"earlier", "answer", "wrong", "standing", "text",
                                       "choice",  "button", "link",  "heading",  "item",
-                                      "note",    "wrong",  "note"};
+                                      "note",    "wrong",  "note",  "note"};
 
 UiBlock barOf(std::string_view kind, std::string text, double share)
 {

@@ -54,7 +54,7 @@ install(FILES lightcone-config.cmake "${CMAKE_CURRENT_BINARY_DIR}/lightcone-conf
 
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/resources/scenarios" "${PROJECT_SOURCE_DIR}/resources/nodes"
                   "${PROJECT_SOURCE_DIR}/resources/manual" "${PROJECT_SOURCE_DIR}/resources/web"
-                  "${PROJECT_SOURCE_DIR}/resources/experiments"
+                  "${PROJECT_SOURCE_DIR}/resources/experiments" "${PROJECT_SOURCE_DIR}/resources/puzzles"
         DESTINATION ${CMAKE_INSTALL_DATADIR}/lightcone
         PATTERN runs EXCLUDE # only for tests
         PATTERN __pycache__ EXCLUDE)

@@ -63,6 +63,9 @@ std::vector<panels::library::LessonGroup> libraryGroups(const QString& language)
             shelves.push_back(window::lessonGroupOf(path, folder, language));
         }
     }
+    if (auto puzzles = window::puzzlesGroup(resources(), language); !puzzles.items.empty()) {
+        shelves.push_back(std::move(puzzles));
+    }
     if (auto real = window::realSystemsGroup(entries, language); !real.items.empty()) {
         shelves.push_back(std::move(real));
     }

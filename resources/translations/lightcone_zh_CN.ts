@@ -1651,6 +1651,18 @@
 <context>
     <name>lightcone::pages::lesson::LessonColumn</name>
     <message>
+        <source>Next puzzle</source>
+        <translation>下一道谜题</translation>
+    </message>
+    <message>
+        <source>Runs your choices on the correct protocol, beside your run.</source>
+        <translation>在正确的协议上执行你的选择，并与你的运行并排显示。</translation>
+    </message>
+    <message>
+        <source>Without the bug  ⏎</source>
+        <translation>如果没有缺陷  ⏎</translation>
+    </message>
+    <message>
         <source>←  Back</source>
         <translation>←  返回</translation>
     </message>
@@ -1889,6 +1901,10 @@
 </context>
 <context>
     <name>lightcone::window::LessonStage</name>
+    <message>
+        <source>Running your choices on the correct protocol…</source>
+        <translation>正在正确的协议上执行你的选择…</translation>
+    </message>
     <message>
         <source>%1 later</source>
         <translation>%1 之后</translation>
@@ -3493,6 +3509,17 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::PuzzleShelf</name>
+    <message>
+        <source>Puzzles</source>
+        <translation>谜题</translation>
+    </message>
+    <message>
+        <source>Break the protocol yourself</source>
+        <translation>亲手攻破协议</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::RealShelf</name>
     <message>
         <source>Real systems</source>
@@ -4052,6 +4079,33 @@
     <message>
         <source>Double-click to show the messages. Scroll to zoom both runs.</source>
         <translation>双击可显示消息。滚动滚轮可同时缩放两次运行。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::pages::compare::PuzzlePage</name>
+    <message>
+        <source>Source code of this rule</source>
+        <translation>这条规则的源代码</translation>
+    </message>
+    <message>
+        <source>The rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>The rule · %1, line %2</source>
+        <translation>规则 · %1，第 %2 行</translation>
+    </message>
+    <message>
+        <source>Next puzzle</source>
+        <translation>下一道谜题</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Your choices</source>
+        <translation>你的选择</translation>
     </message>
 </context>
 <context>
@@ -6117,6 +6171,10 @@
 <context>
     <name>lightcone::common::run::PlaybackController</name>
     <message>
+        <source>A puzzle advances only by your choices.</source>
+        <translation>谜题只会随你的选择推进。</translation>
+    </message>
+    <message>
         <source>as fast as possible</source>
         <translation>全速运行</translation>
     </message>
@@ -6361,6 +6419,16 @@
 </context>
 <context>
     <name>lightcone::pages::start::LessonPathCard</name>
+    <message numerus="yes">
+        <source>%1 of %n solved</source>
+        <translation>
+            <numerusform>已解开 %1/%n 道</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 %2 of %3 puzzles solved.</source>
+        <translation>%1 已解开 %2 道谜题，共 %3 道。</translation>
+    </message>
     <message>
         <source>%1 %2 of %3 challenges solved.</source>
         <translation>%1 已完成 %3 个挑战中的 %2 个。</translation>
@@ -6394,6 +6462,10 @@
 </context>
 <context>
     <name>lightcone::pages::start::StartPage</name>
+    <message>
+        <source>%1: exploit a bug in few choices; the shortest puzzles come first</source>
+        <translation>%1：用尽量少的选择利用一个缺陷；最短的谜题排在最前</translation>
+    </message>
     <message>
         <source>Start page</source>
         <translation>起始页</translation>
@@ -8398,6 +8470,22 @@
 </context>
 <context>
     <name>lightcone::panels::stepping::ChoiceDetails</name>
+    <message>
+        <source>Duplicates the message (U)</source>
+        <translation>复制这条消息 (U)</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
     <message>
         <source>Lose</source>
         <translation>任其丢失</translation>

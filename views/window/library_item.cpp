@@ -1,5 +1,6 @@
 #include "views/window/library_item.h"
 
+#include "engine/lessons/puzzles/puzzle_library.h"
 #include "engine/scenario/parser/real_systems.h"
 #include "views/common/theme/text.h"
 #include "views/window/lesson/scenario_translation.h"
@@ -64,6 +65,24 @@ panels::library::LessonGroup realSystemsGroup(const std::vector<session::Library
         }
     }
     return shelf;
+}
+
+panels::library::LessonGroup puzzlesGroup(const QString& resources, const QString& language)
+{
+    const auto summary = QCoreApplication::translate("lightcone::window::PuzzleShelf",
+                                                     "Break the protocol yourself");
+    panels::library::LessonGroup group{
+        QStringLiteral("Across the protocols"),
+        QCoreApplication::translate("lightcone::window::PuzzleShelf", "Puzzles"),
+        summary,
+        {},
+        summary,
+        QString::fromLatin1(lessons::puzzleFolderName)};
+    for (const auto& entry : lessons::loadPuzzles(std::filesystem::path(resources.toStdString())
+                                                  / lessons::puzzleFolderName)) {
+        group.items.push_back(itemOf(entry, language));
+    }
+    return group;
 }
 
 } // namespace lightcone::window

@@ -16,4 +16,7 @@ panels::library::LessonGroup lessonGroupOf(const session::LearningPath&, const Q
 panels::library::LessonGroup realSystemsGroup(const std::vector<session::LibraryEntry>&,
                                               const QString& language);
 
+/// Returns the puzzles among the resources in that folder, as one learning path.
+panels::library::LessonGroup puzzlesGroup(const QString& resources, const QString& language);
+
 } // namespace lightcone::window

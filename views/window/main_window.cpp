@@ -152,6 +152,7 @@ void MainWindow::connectCommands()
     });
     connect(&m_commands->compare(), &CompareCommands::comparisonOpened, this,
             &MainWindow::showPage);
+    connect(&m_panels->lesson(), &LessonStage::pageOpened, this, &MainWindow::showPage);
     connect(&experiments(), &ExperimentCommands::pageOpened, this, &MainWindow::showPage);
     connect(&m_commands->live(), &LiveCommands::connected, this, [this](const QString& title) {
         m_cluster = title;

@@ -162,7 +162,7 @@ bool PlaybackController::isManual() const
 
 void PlaybackController::setManual(bool byHand)
 {
-    if (byHand == isManual()) {
+    if (byHand == isManual() || (!byHand && m_run.stepper().allowed() != nullptr)) {
         return;
     }
     m_replay.stop();
@@ -194,6 +194,9 @@ QString PlaybackController::whyCannotPlay() const
 {
     if (!m_run.isOpen()) {
         return tr("Open a run first.");
+    }
+    if (m_run.stepper().allowed() != nullptr) {
+        return tr("A puzzle advances only by your choices.");
     }
     const auto& snapshot = m_run.snapshot();
     if (!atEnd()) {
@@ -239,7 +242,7 @@ void PlaybackController::playPause()
 
 void PlaybackController::play()
 {
-    if (!m_run.isOpen()) {
+    if (!m_run.isOpen() || m_run.stepper().allowed() != nullptr) {
         return;
     }
     m_steppedFrom->reset();

@@ -22,6 +22,8 @@
 namespace lightcone::common::run {
 namespace {
 
+constexpr const char* notInPuzzle = "this puzzle does not allow that action";
+
 // The times between two frames, in milliseconds. They grow while the run rests.
 constexpr int movingInterval = 16; ///< for steps and drags
 constexpr int hurryingInterval = 66; ///< no message can be followed at this pace
@@ -446,6 +448,10 @@ std::optional<std::string> RunView::whyCannotAct(const std::string& line, EventI
     if (!m_session) {
         return std::nullopt;
     }
+    if (const auto* allowed = stepper().allowed();
+        allowed != nullptr && !allowed->listedLineOf(line)) {
+        return notInPuzzle;
+    }
     // The session judges a line by the nodes' newest state.
     return m_session->whyNot(at.value < m_shown.events ? "heal" : line);
 }
@@ -474,7 +480,7 @@ Result<void> RunView::actTogether(const std::vector<std::string>& lines, EventId
     if (!m_session) {
         return {};
     }
-    if (m_pastFaults->tryEdit(lines, at, areRepairs)) {
+    if (stepper().allowed() == nullptr && m_pastFaults->tryEdit(lines, at, areRepairs)) {
         pollSoon();
         return {};
     }
@@ -483,8 +489,18 @@ Result<void> RunView::actTogether(const std::vector<std::string>& lines, EventId
 
 Result<void> RunView::actOnSession(const std::vector<std::string>& lines, EventId at)
 {
+    auto acts = lines;
+    if (const auto* allowed = stepper().allowed()) {
+        for (auto& act : acts) {
+            const auto listed = allowed->listedLineOf(act);
+            if (!listed) {
+                return fail(vocabulary().translate(notInPuzzle));
+            }
+            act = *listed;
+        }
+    }
     auto done = m_session->actTogether(
-        lines, at, trace() ? session::nameOfChoice(*trace(), lines, vocabulary()) : "");
+        acts, at, trace() ? session::nameOfChoice(*trace(), acts, vocabulary()) : "");
     if (done) {
         emit actAccepted();
     }

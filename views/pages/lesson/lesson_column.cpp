@@ -224,6 +224,8 @@ void LessonColumn::goForward()
         || m_player.phase() == LessonPlayer::Phase::Trying;
     if (!beyond || m_player.isInTransition()) {
         m_player.goForward();
+    } else if (hasSolvedPuzzle()) {
+        emit puzzleComparisonRequested();
     } else if (isStepping()) {
         emit choiceRequested();
     } else if (m_playing) {
@@ -240,8 +242,16 @@ bool LessonColumn::isStepping() const
     return m_player.phase() == LessonPlayer::Phase::Trying && m_run.stepper().isActive();
 }
 
+bool LessonColumn::hasSolvedPuzzle() const
+{
+    return isInPuzzle() && m_player.attempt().status.state == lessons::TaskStatus::State::Solved;
+}
+
 bool LessonColumn::hasChoiceToUndo() const
 {
+    if (const auto progress = m_player.machine().puzzleProgress()) {
+        return !progress->choices.empty();
+    }
     if (!isStepping() || !m_run.trace()) {
         return false;
     }
@@ -258,7 +268,7 @@ void LessonColumn::goBack()
     if (hasChoiceToUndo()) {
         m_run.session().undo();
         m_run.pollSoon();
-    } else {
+    } else if (!isInPuzzle()) {
         m_player.goBack();
     }
 }
@@ -302,7 +312,8 @@ void LessonColumn::refresh()
         showPage(pageContent());
     }
     refreshButtons();
-    if (mine && window()->focusWidget() == this) {
+    const bool wasSolved = std::exchange(m_showsSolvedPuzzle, hasSolvedPuzzle());
+    if ((mine && window()->focusWidget() == this) || (m_showsSolvedPuzzle && !wasSolved)) {
         takeFocus();
     }
 }
@@ -318,7 +329,10 @@ void LessonColumn::refreshButtons()
         key->setEnabled(phase == LessonPlayer::Phase::Asking);
     }
     const bool awaitsTask = over && m_player.machine().awaitedTask();
-    if (awaitsTask || isStepping()) {
+    if (hasSolvedPuzzle()) {
+        m_continue->setText(tr("Without the bug  ⏎"));
+        m_continue->setToolTip(tr("Runs your choices on the correct protocol, beside your run."));
+    } else if (awaitsTask || isStepping()) {
         m_continue->setText(awaitsTask ? tr("Start the task  ⏎") : tr("Take the choice  ⏎"));
         m_continue->setToolTip({});
     } else if (over) {
@@ -332,14 +346,17 @@ void LessonColumn::refreshButtons()
                                                                  : tr("Continue  ⏎"));
         m_continue->setToolTip(tr("Space or Enter. During an animation, skips to the next step."));
     }
-    m_back->setEnabled(over || tries || m_player.stopIndex() > 0
-                       || phase == LessonPlayer::Phase::Moving);
-    const bool undoes = hasChoiceToUndo();
+    const bool undoes = isInPuzzle() || hasChoiceToUndo();
+    m_back->setEnabled(isInPuzzle() ? hasChoiceToUndo()
+                                    : over || tries || m_player.stopIndex() > 0
+                               || phase == LessonPlayer::Phase::Moving);
     m_back->setText(undoes ? tr("Undo") : tr("←  Back"));
     m_back->setToolTip(tries && !undoes ? tr("Back to the lesson") : QString());
     m_automatic->setChecked(m_player.isAutoplay());
     m_automatic->setVisible(!over && !tries);
-    m_next->setText(over && !awaitsTask ? tr("Resume") : tr("Next lesson"));
+    m_next->setText(over && !awaitsTask ? tr("Resume")
+                        : isInPuzzle()  ? tr("Next puzzle")
+                                        : tr("Next lesson"));
     m_next->setVisible(over && !awaitsTask ? m_run.acceptsActs() : m_player.hasEnded() && hasNext);
     m_explore->setVisible(!over || hasNext || awaitsTask); // otherwise the large button does that
     m_continue->setProgress(m_player.readingProgress());

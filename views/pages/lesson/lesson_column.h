@@ -56,6 +56,8 @@ signals:
     void twinRequested();
     void pauseRequested();
     void choiceRequested();
+    /// The user wants to run the choices of a solved puzzle on the correct protocol.
+    void puzzleComparisonRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -89,6 +91,8 @@ private:
     void handleContinue();
     void goBack();
     [[nodiscard]] bool isStepping() const;
+    [[nodiscard]] bool isInPuzzle() const { return m_player.attempt().allowed != nullptr; }
+    [[nodiscard]] bool hasSolvedPuzzle() const;
     [[nodiscard]] bool hasChoiceToUndo() const;
     void followLink(const QString& link);
     [[nodiscard]] QString emphasised(const QString& text) const;
@@ -127,6 +131,7 @@ private:
     std::vector<scenario::parser::ExerciseDiagnostic> m_typos;
     QString m_announcedText; ///< the last text that was sent to screen readers
     bool m_playing = false;
+    bool m_showsSolvedPuzzle = false;
     bool m_scrolls = false; ///< true if the column must scroll to a new text
 };
 

@@ -96,6 +96,8 @@ void LessonColumn::appendEntry(const lessons::SidebarEntry& entry,
         return add("<table><tr><td>•&nbsp;</td><td>%1</td></tr></table>");
     case Kind::Note:
         return add("<p>%1</p>");
+    case Kind::Detail:
+        return add(R"(<p style="margin-top:0">%1</p>)");
     case Kind::Alarm:
         return add(R"(<p style="color:INK">%1</p>)", ColorRole::Bad);
     case Kind::Paper:
@@ -132,7 +134,7 @@ LessonColumn::PageContent LessonColumn::pageContent() const
     const auto* stop = m_player.currentStop();
     if (phase == LessonPlayer::Phase::Over) {
         page.extraHtml += link(QStringLiteral("start"), tr("Start again"));
-    } else if (isStepping()) {
+    } else if (isStepping() && (!isInPuzzle() || m_player.outline().texts().size() > 1)) {
         page.extraHtml += link(QStringLiteral("lesson"), tr("Back to the lesson"));
     } else if (phase == LessonPlayer::Phase::Reading && stop != nullptr
                && stop->kind == StopPoint::Kind::Verdict && !m_player.peekedEvent()

@@ -156,6 +156,7 @@ LessonHeading::LessonHeading(const common::theme::Theme& theme, LessonPlayer& pl
     , m_position(new QLabel(this))
     , m_title(new QLabel(this))
     , m_timeLeft(new QLabel(this))
+    , m_dots(new ProgressDots(theme, player, this))
 {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
@@ -171,7 +172,7 @@ LessonHeading::LessonHeading(const common::theme::Theme& theme, LessonPlayer& pl
     m_position->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     grid->addWidget(m_position, 0, 0, 1, 2);
     grid->addWidget(m_title, 1, 0, 1, 2);
-    grid->addWidget(new ProgressDots(theme, player, this), 2, 0, Qt::AlignLeft);
+    grid->addWidget(m_dots, 2, 0, Qt::AlignLeft);
     grid->addWidget(m_timeLeft, 2, 1, Qt::AlignRight);
     connect(&player, &LessonPlayer::changed, this, &LessonHeading::refresh);
     refresh();
@@ -189,6 +190,8 @@ void LessonHeading::setLesson(const LessonCard& lesson)
 
 void LessonHeading::refresh()
 {
+    m_dots->setVisible(!m_player.attempt().allowed);
+    m_timeLeft->setVisible(!m_player.attempt().allowed);
     if (m_player.phase() == LessonPlayer::Phase::Over || !m_player.isOnLessonPath()) {
         m_timeLeft->clear();
         return;

@@ -60,6 +60,7 @@ private:
     QLabel* m_position;
     QLabel* m_title;
     QLabel* m_timeLeft;
+    ProgressDots* m_dots;
 };
 
 } // namespace lightcone::pages::lesson

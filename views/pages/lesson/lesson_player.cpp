@@ -29,6 +29,7 @@ LessonPlayer::LessonPlayer(const common::theme::Theme& theme, common::theme::Cur
     , m_run(run)
 {
     m_pool.setMaxThreadCount(2); // one judges, one compares
+    setPlaysPuzzles(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, [this] {
         const Duration passed(m_sinceTick.nsecsElapsed());
@@ -174,12 +175,14 @@ void LessonPlayer::execute(const lessons::LessonCommand& command)
     using Kind = lessons::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
+        m_run.stepper().restrictTo(nullptr); // the reader has left the puzzle
         emit playRequested();
         break;
     case Kind::StopPlayback:
         emit pauseRequested();
         break;
     case Kind::StepManually:
+        m_run.stepper().restrictTo(command.allowed);
         emit manualSteppingRequested(command.number != 0);
         break;
     case Kind::HideAfter:

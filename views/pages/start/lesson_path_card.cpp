@@ -41,8 +41,9 @@ LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo
     setAccessibleName(m_path.title);
     setAccessibleDescription(m_path.holdsExperiments
                                  ? m_path.summary
-                                 : (m_path.holdsChallenges ? tr("%1 %2 of %3 challenges solved.")
-                                                           : tr("%1 %2 of %3 lessons finished."))
+                                 : (m_path.holdsChallenges    ? tr("%1 %2 of %3 challenges solved.")
+                                        : m_path.holdsPuzzles ? tr("%1 %2 of %3 puzzles solved.")
+                                                              : tr("%1 %2 of %3 lessons finished."))
                                        .arg(m_path.summary)
                                        .arg(m_path.finishedCount())
                                        .arg(m_path.coreLessons().size()));
@@ -60,7 +61,7 @@ LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo
 
 void LessonPathCard::startAnimation()
 {
-    if (!m_theme.reducedMotion() && !m_frames.isActive()) {
+    if (!isBanner() && !m_theme.reducedMotion() && !m_frames.isActive()) {
         m_frame = 0;
         m_frames.start();
     }
@@ -106,6 +107,10 @@ void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
     painter.setBrush(
         m_theme.colorOf(isChecked() || underMouse() ? ColorRole::Raised : ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
+    if (isBanner()) {
+        paintBanner(painter);
+        return;
+    }
 
     const auto room = rect().adjusted(Space::medium, Space::medium, -Space::medium, -Space::medium);
     const auto line = [&](int fromBottom, int height, Typeface face, double size, ColorRole color,
@@ -131,7 +136,21 @@ void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
              tr("%n experiments", nullptr, count));
         return;
     }
-    const QRectF bar(room.left(), room.bottom() - 24, room.width(), 4);
+    paintProgressBar(painter, QRectF(room.left(), room.bottom() - 24, room.width(), 4));
+    const auto progress = (m_path.holdsChallenges ? tr("%1 of %n challenges", nullptr, count)
+                                                  : tr("%1 of %n lessons", nullptr, count))
+                              .arg(m_path.finishedCount());
+    line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignLeft, progress);
+    const auto minutes = tr("%1 min").arg(m_path.minutes());
+    if (m_path.minutes() > 0
+        && painter.fontMetrics().horizontalAdvance(progress + u' ' + minutes) <= room.width()) {
+        line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignRight, minutes);
+    }
+}
+
+void LessonPathCard::paintProgressBar(QPainter& painter, const QRectF& bar) const
+{
+    const auto count = static_cast<int>(m_path.coreLessons().size());
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.colorOf(ColorRole::Line));
     painter.drawRoundedRect(bar, 2, 2);
@@ -142,15 +161,30 @@ void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
                    QSizeF(bar.width() * m_path.finishedCount() / count, bar.height())),
             2, 2);
     }
-    const auto progress = (m_path.holdsChallenges ? tr("%1 of %n challenges", nullptr, count)
-                                                  : tr("%1 of %n lessons", nullptr, count))
+}
+
+void LessonPathCard::paintBanner(QPainter& painter) const
+{
+    constexpr int barWidth = 120;
+    auto room = rect().adjusted(Space::medium, 0, -Space::medium, 0);
+    const auto write = [&](const QString& text, Typeface face, double size, ColorRole color,
+                           int align) {
+        painter.setFont(m_theme.font(face, size));
+        painter.setPen(m_theme.colorOf(color));
+        painter.drawText(room, align | Qt::AlignVCenter,
+                         painter.fontMetrics().elidedText(text, Qt::ElideRight, room.width()));
+        return painter.fontMetrics().horizontalAdvance(text) + Space::medium;
+    };
+    const auto progress = tr("%1 of %n solved", nullptr, static_cast<int>(m_path.lessons.size()))
                               .arg(m_path.finishedCount());
-    line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignLeft, progress);
-    const auto minutes = tr("%1 min").arg(m_path.minutes());
-    if (m_path.minutes() > 0
-        && painter.fontMetrics().horizontalAdvance(progress + u' ' + minutes) <= room.width()) {
-        line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignRight, minutes);
-    }
+    room.setLeft(
+        room.left()
+        + write(m_path.title, Typeface::UiBold, FontSize::large, ColorRole::Text, Qt::AlignLeft));
+    room.setRight(room.right()
+                  - write(progress, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignRight)
+                  - barWidth);
+    write(m_path.summary, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignLeft);
+    paintProgressBar(painter, QRectF(room.right(), height() / 2.0 - 2, barWidth, 4));
 }
 
 void LessonPathCard::paintCluster(QPainter& painter, const QRectF& room) const

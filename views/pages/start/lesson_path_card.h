@@ -20,7 +20,10 @@ public:
     LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path,
                    QWidget* parent = nullptr);
 
-    [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
+    [[nodiscard]] QSize sizeHint() const override { return {142, isBanner() ? 40 : 160}; }
+
+    /// Returns true if the card is one low row, across all columns and below the other cards.
+    [[nodiscard]] bool isBanner() const { return m_path.holdsPuzzles; }
 
     /// Returns the largest font size in which the whole title fits, or nullopt if the title is
     /// truncated.
@@ -34,6 +37,8 @@ protected:
 private:
     void startAnimation();
     [[nodiscard]] QRect clusterRect() const;
+    void paintBanner(QPainter& painter) const;
+    void paintProgressBar(QPainter& painter, const QRectF& bar) const;
     void paintCluster(QPainter& painter, const QRectF& room) const;
 
     const common::theme::Theme& m_theme;

@@ -40,6 +40,7 @@ struct LessonPathInfo
     bool holdsChallenges = false; ///< true if the lessons are tasks for the user's own program
     QString id{}; ///< the same in all languages
     bool holdsExperiments = false; ///< true if the lessons are experiments, in any order
+    bool holdsPuzzles = false; ///< true if the lessons are puzzles, which count once solved
 
     /// Returns the index of the first unfinished lesson, or the number of lessons if all are
     /// finished.

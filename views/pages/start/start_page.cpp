@@ -244,6 +244,7 @@ void StartPage::setPaths(std::vector<LessonPathInfo> paths)
 {
     m_paths = std::move(paths);
     std::erase_if(m_paths, [](const LessonPathInfo& path) { return path.lessons.empty(); });
+    std::ranges::stable_partition(m_paths, std::logical_not(), &LessonPathInfo::holdsPuzzles);
     for (auto* card : m_cards) {
         delete card;
     }
@@ -273,9 +274,14 @@ void StartPage::layOutCards()
 {
     const int room = width() - sideWidth - 2 * Space::section;
     const int columns = std::clamp(room / (narrowest + Space::medium), 1, maxColumns);
-    for (std::size_t i = 0; i < m_cards.size(); ++i) {
-        const auto place = static_cast<int>(i);
-        m_grid->addWidget(m_cards[i], place / columns, place % columns);
+    int place = 0;
+    for (auto* card : m_cards) {
+        if (card->isBanner()) {
+            place += (columns - place % columns) % columns;
+        }
+        const int span = card->isBanner() ? columns : 1;
+        m_grid->addWidget(card, place / columns, place % columns, 1, span);
+        place += span;
     }
     for (int column = 0; column < maxColumns; ++column) {
         m_grid->setColumnStretch(column, column < columns ? 1 : 0);
@@ -397,11 +403,13 @@ QTreeWidgetItem* StartPage::addLesson(const LessonInfo& lesson, const QString& m
 
 void StartPage::showPath(const LessonPathInfo& path)
 {
-    m_heading->setText((path.holdsChallenges
-                            ? tr("%1: choose a challenge, and solve it in any language")
-                            : path.holdsExperiments ? tr("%1: each experiment compares many runs")
-                                                    : tr("%1: the lessons build on each other"))
-                           .arg(path.title));
+    m_heading->setText(
+        (path.holdsChallenges ? tr("%1: choose a challenge, and solve it in any language")
+             : path.holdsPuzzles
+             ? tr("%1: exploit a bug in few choices; the shortest puzzles come first")
+             : path.holdsExperiments ? tr("%1: each experiment compares many runs")
+                                     : tr("%1: the lessons build on each other"))
+            .arg(path.title));
     const auto core = static_cast<int>(path.coreLessons().size());
     int number = 0;
     for (const auto& lesson : path.lessons) {

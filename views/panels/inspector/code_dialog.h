@@ -5,9 +5,9 @@
 
 #include <QDialog>
 
-class QPlainTextEdit;
-
 namespace lightcone::panels::inspector {
+
+class CodeView;
 
 /// Shows the lines of the protocol's source code that implement a rule.
 class CodeDialog final : public QDialog
@@ -19,15 +19,11 @@ public:
     CodeDialog(const common::theme::Theme& theme, const QString& rule,
                std::vector<session::RuleSourceLocation> places, QWidget* parent);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     void showLocation(int index);
 
-    const common::theme::Theme& m_theme;
     std::vector<session::RuleSourceLocation> m_locations;
-    QPlainTextEdit* m_code;
+    CodeView* m_code;
 };
 
 } // namespace lightcone::panels::inspector

@@ -75,6 +75,10 @@ QString ChoiceDetails::verbOf(const session::ChoiceEntry& entry)
     case Kind::Request:
     case Kind::Arrival:
         return tr("Send");
+    case Kind::Crash:
+        return tr("Crash");
+    case Kind::Restart:
+        return tr("Restart");
     default:
         return tr("Fire");
     }
@@ -93,6 +97,18 @@ void ChoiceDetails::addMessageCommands(std::vector<Command>& commands,
                                 ActMenus::addMessageCommands(popUpBelow(button), m_run, message);
                             }
                         }});
+}
+
+void ChoiceDetails::addPuzzleCommands(std::vector<Command>& commands)
+{
+    const auto add = [&](session::StepCommand command, const QString& text, const QString& hint) {
+        if (!m_run.stepper().state().linesOf(command).empty()) {
+            commands.push_back(
+                {text, hint, [this, command](QToolButton&) { m_run.stepper().execute(command); }});
+        }
+    };
+    add(session::StepCommand::Drop, tr("Drop"), tr("Loses the message (D)"));
+    add(session::StepCommand::Duplicate, tr("Duplicate"), tr("Duplicates the message (U)"));
 }
 
 /// Each receiver has a button if their names fit into the row. Otherwise a menu lists them.
@@ -131,10 +147,13 @@ void ChoiceDetails::addReceivers(std::vector<Command>& commands, const std::stri
 
 std::vector<ChoiceDetails::Command> ChoiceDetails::commandsOf(const session::ChoiceEntry& entry)
 {
+    const auto& state = m_run.stepper().state();
     std::vector<Command> commands{{verbOf(entry), tr("Makes this the next step (Enter)"),
                                    [this](QToolButton&) { m_run.stepper().chooseSelected(); },
-                                   entry.isPossible()}};
-    if (entry.isSingleMessage()) {
+                                   !state.linesOf(session::StepCommand::Take).empty()}};
+    if (state.list().allowed) {
+        addPuzzleCommands(commands);
+    } else if (entry.isSingleMessage()) {
         addMessageCommands(commands, entry.choice);
     } else if (entry.choice.kind == session::Choice::Kind::Request) {
         addReceivers(commands, entry.choice.name);

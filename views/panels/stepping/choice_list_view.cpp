@@ -217,7 +217,7 @@ void ChoiceListView::addHeading(std::size_t group)
             m_builtMoment.reset();
             refresh();
         });
-    } else if (shown.kind == GroupKind::Requests) {
+    } else if (shown.kind == GroupKind::Requests && !m_stepper.state().list().allowed) {
         addLink(tr("Other requests"), tr("All requests and receivers (R)"),
                 [this] { showAllRequests(); });
     } else if (shown.dropLines.size() > 1) {

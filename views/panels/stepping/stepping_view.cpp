@@ -168,7 +168,7 @@ bool SteppingView::handleKey(const QKeyEvent& event)
         stepper.chooseSelected();
     } else if (key == Qt::Key_Up || key == Qt::Key_Down) {
         stepper.select(state.neighbour(key == Qt::Key_Up ? -1 : 1, m_list->unfoldsBundle()));
-    } else if (key == Qt::Key_R && !hasShift) {
+    } else if (key == Qt::Key_R && !hasShift && !state.list().allowed) {
         m_list->showAllRequests();
     } else if (key == Qt::Key_S && !hasShift) {
         stepper.setShowsSyncs(!stepper.showsSyncs());

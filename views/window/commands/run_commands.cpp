@@ -6,6 +6,7 @@
 #include "engine/session/load_limit.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/field_error.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/find_run_dialog.h"
 #include "views/dialogs/general/run_until_dialog.h"
@@ -100,10 +101,12 @@ void RunCommands::refresh()
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
     const bool acts = run.acceptsActs();
-    for (const auto* id : {"toStart", "toEnd", "step", "stepBack", "until"}) {
+    for (const auto* id : {"toStart", "toEnd", "step", "stepBack"}) {
         m_actions[QString::fromLatin1(id)]->setEnabled(open);
     }
-    m_actions["runFor"]->setEnabled(acts);
+    const bool isPuzzle = run.stepper().allowed() != nullptr;
+    m_actions["until"]->setEnabled(open && !isPuzzle);
+    m_actions["runFor"]->setEnabled(acts && !isPuzzle);
     m_actions["find"]->setEnabled((acts && run.abilities().repeat)
                                   || (open && run.abilities().checkAtEnd));
     m_actions["shrink"]->setEnabled(open && (run.abilities().simulate || m_programs.hasFailed()));
@@ -113,7 +116,7 @@ void RunCommands::refresh()
     const auto& player = m_panels.lesson().player();
     m_actions["lesson"]->setEnabled(open && player.hasTexts());
     m_actions["lesson"]->setChecked(player.isNarrating());
-    m_actions["byHand"]->setEnabled(acts && !run.showsRealNodes());
+    m_actions["byHand"]->setEnabled(acts && !run.showsRealNodes() && !isPuzzle);
     m_actions["byHand"]->setChecked(m_shared.playback.isManual());
 }
 

@@ -1,5 +1,6 @@
 #include "views/window/lesson/lesson_paths.h"
 
+#include "engine/lessons/puzzles/puzzle_library.h"
 #include "engine/session/runner/recording.h"
 
 #include <QLocale>
@@ -39,6 +40,7 @@ std::vector<pages::start::LessonPathInfo> LessonPaths::read(const WindowContext&
                                     item.topics, item.englishTitle, item.summary, item.borrowed});
         }
         path.id = shelf.id;
+        path.holdsPuzzles = shelf.id == QLatin1String(lessons::puzzleFolderName);
         paths.push_back(std::move(path));
     }
     return paths;

@@ -1,10 +1,12 @@
 #include "views/window/lesson/lesson_stage.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/staged_run.h"
 #include "views/common/run/stepping/manual_stepper.h"
 #include "views/pages/lesson/style_property.h"
 #include "views/window/lesson/lesson_shelf.h"
+#include "views/window/lesson/solved_puzzle.h"
 #include "views/window/lesson/stage_footer.h"
 
 #include <QHBoxLayout>
@@ -77,6 +79,8 @@ void LessonStage::connectLesson()
             [this] { emit lessonRequested(m_path); });
     connect(m_panel, &pages::lesson::LessonColumn::twinRequested, this,
             &LessonStage::twinRequested);
+    connect(m_panel, &pages::lesson::LessonColumn::puzzleComparisonRequested, this,
+            &LessonStage::showPuzzleComparison);
     const auto pause = [this] {
         m_player.setPlaying(false);
         m_shared.playback.pause();
@@ -104,6 +108,23 @@ void LessonStage::connectLesson()
         connect(&m_player, signal, this,
                 [this] { m_topology.setReplay(m_player.machine().replay()); });
     }
+}
+
+void LessonStage::showPuzzleComparison()
+{
+    auto solved = compareAttempt(m_shared, m_player, *window());
+    if (!solved) {
+        m_notice.showWarning(common::run::errorText(solved.error()));
+        return;
+    }
+    solved->title = m_lesson.title;
+    solved->hasNextPuzzle = !m_lesson.nextPath.isEmpty();
+    auto* page = new pages::compare::PuzzlePage(m_shared.theme, std::move(*solved), window());
+    // Postponed, because opening a file deletes the page.
+    connect(
+        page, &pages::compare::PuzzlePage::nextPuzzleRequested, this,
+        [this] { emit lessonRequested(m_lesson.nextPath); }, Qt::QueuedConnection);
+    emit pageOpened(page);
 }
 
 /// The keys that a presenter's remote control sends.
@@ -204,8 +225,10 @@ void LessonStage::handleSpaceKey()
 void LessonStage::refresh()
 {
     const bool telling = m_player.isNarrating();
-    if (m_player.phase() == LessonPlayer::Phase::Over && !m_path.isEmpty()
-        && !m_shared.settings.hasFinished(m_path)) {
+    const auto puzzle = m_player.machine().firstPuzzle();
+    const bool isFinished = puzzle ? m_player.machine().isSolved(*puzzle)
+                                   : m_player.phase() == LessonPlayer::Phase::Over;
+    if (isFinished && !m_path.isEmpty() && !m_shared.settings.hasFinished(m_path)) {
         m_shared.settings.markFinished(m_path);
     }
     if (m_player.isAutoplay() != m_shared.settings.autoplay()) {

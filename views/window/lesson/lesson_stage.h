@@ -60,11 +60,14 @@ signals:
     void eventRequested(lightcone::EventId event);
     void lessonRequested(const QString& path);
     void twinRequested();
+    /// The window should show this page, until it is destroyed.
+    void pageOpened(QWidget* page);
 
 private:
     void refresh();
     void updateHighlight();
     void connectLesson();
+    void showPuzzleComparison();
     void addPageKeys();
     void positionSkipLabel();
 

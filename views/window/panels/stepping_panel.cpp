@@ -49,8 +49,9 @@ bool SteppingPanel::isUpToDate() const
 void SteppingPanel::followMode()
 {
     const bool isActive = m_shared.run.stepper().isActive();
-    m_actions["showSyncs"]->setEnabled(isActive);
+    m_actions["showSyncs"]->setEnabled(isActive && m_shared.run.stepper().allowed() == nullptr);
     m_actions["showSyncs"]->setChecked(m_shared.run.stepper().showsSyncs());
+    m_stage.setChoicesAside(m_shared.run.stepper().allowed() != nullptr);
     if (isActive == m_stage.panel(PanelId::Stepping).offered) {
         return;
     }

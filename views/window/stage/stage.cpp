@@ -20,6 +20,7 @@ namespace {
 
 constexpr int narrowestColumn = 260;
 constexpr int usualAside = 380;
+constexpr int choicesAside = 310;
 constexpr int usualUpperShare = 46;
 constexpr int freeUpperShare = 36; ///< leaves half of a laptop's window for the message diagram
 constexpr int presentedUpperShare = 45;
@@ -192,7 +193,7 @@ Stage::PaneSlot Stage::paneSlotOf(PanelId id) const
     case PanelArea::ColumnOrAside:
         return m_wide ? PaneSlot::Aside : PaneSlot::Column;
     case PanelArea::ColumnOrSide:
-        return m_lesson ? PaneSlot::Side : PaneSlot::Column;
+        return !m_lesson ? PaneSlot::Column : m_choicesAside ? PaneSlot::Aside : PaneSlot::Side;
     case PanelArea::Upper:
         return PaneSlot::Upper;
     case PanelArea::Lower:
@@ -237,7 +238,8 @@ bool Stage::isPaneVisible(PaneSlot place) const
         return false;
     }
     return frontOf(place) != nullptr
-        && !(m_lesson && (place == PaneSlot::Column || place == PaneSlot::Aside));
+        && !(m_lesson
+             && (place == PaneSlot::Column || (place == PaneSlot::Aside && !m_choicesAside)));
 }
 
 bool Stage::isInFront(PanelId id) const
@@ -304,10 +306,12 @@ void Stage::applySizes()
     const auto chosen = [](int size, int usual) { return size > 0 ? size : usual; };
     const int column = m_presenting ? narrowestColumn + Space::section
                                     : chosen(m_sizes.column, columnWidthFor(width()));
-    const int aside = chosen(m_sizes.aside, usualAside);
+    const int aside = m_lesson && !m_wide ? choicesAside : chosen(m_sizes.aside, usualAside);
     const int beside = (isPaneVisible(PaneSlot::Column) ? column + Space::tight : 0)
         + (isPaneVisible(PaneSlot::Aside) ? aside + Space::tight : 0);
-    m_columns->setSizes({column, std::max(width() - beside, 1), aside});
+    m_columns->setSizes(
+        {column, std::max((m_lesson ? width() - columnWidthFor(width()) : width()) - beside, 1),
+         aside});
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
     // The overview gives two of its rows to the strip. Messages, lists and charts need their
@@ -330,7 +334,7 @@ void Stage::storeSizes(const QSplitter* moved)
     } else if (moved == m_halves) {
         m_sizes.side = percentOf(sizes[1], sizes[0] + sizes[1]);
     } else {
-        m_sizes.column = sizes[0];
+        m_sizes.column = sizes[0] > 0 ? sizes[0] : m_sizes.column;
         m_sizes.aside = sizes[2] > 0 ? sizes[2] : m_sizes.aside;
     }
 }
@@ -454,6 +458,13 @@ void Stage::showPictures(bool upper, bool lower)
         m_lessonUpper = upper;
         m_lessonLower = lower;
         m_maximized.reset();
+        arrange();
+    }
+}
+
+void Stage::setChoicesAside(bool aside)
+{
+    if (std::exchange(m_choicesAside, aside) != aside) {
         arrange();
     }
 }

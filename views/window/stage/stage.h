@@ -83,6 +83,9 @@ public:
     /// Sets which panes a lesson shows: `upper` has the nodes and the board, and `lower` the
     /// timeline.
     void showPictures(bool upper, bool lower);
+    /// Sets whether a lesson shows the list of choices at full height, instead of beside the
+    /// timeline.
+    void setChoicesAside(bool aside);
     void setPresenting(bool presenting);
     /// Sets the row that a presentation shows above the pictures of a free run.
     void setPresentationBar(QWidget& bar);
@@ -179,6 +182,7 @@ private:
     bool m_lesson = false;
     bool m_lessonUpper = true;
     bool m_lessonLower = true;
+    bool m_choicesAside = false;
     bool m_presenting = false;
     bool m_showsMessages = true;
 };

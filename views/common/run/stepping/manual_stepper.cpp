@@ -19,7 +19,7 @@ session::Stepping ManualStepper::stepping() const
 {
     using session::Stepping;
     return !m_isActive ? Stepping::Off
-        : m_showsSyncs ? Stepping::ShowsSyncs
+        : showsSyncs() ? Stepping::ShowsSyncs
                        : Stepping::CompletesSyncs;
 }
 
@@ -27,13 +27,26 @@ void ManualStepper::setActive(bool active)
 {
     if (std::exchange(m_isActive, active) != active) {
         *m_shown = {};
+        m_allowed = active ? m_allowed : nullptr;
+        applyMode();
+    }
+}
+
+void ManualStepper::restrictTo(std::shared_ptr<const session::AllowedChoices> allowed)
+{
+    if (m_allowed == allowed) {
+        return;
+    }
+    m_allowed = std::move(allowed);
+    *m_shown = {};
+    if (m_allowed && m_isActive) { // otherwise the mode is about to change
         applyMode();
     }
 }
 
 void ManualStepper::setShowsSyncs(bool shows)
 {
-    if (std::exchange(m_showsSyncs, shows) != shows) {
+    if (!m_allowed && std::exchange(m_showsSyncs, shows) != shows) {
         applyMode();
     }
 }
@@ -93,7 +106,7 @@ session::StopRules ManualStepper::stopRules() const
 ManualStepper::Job ManualStepper::makeJob() const
 {
     const auto moment = momentAtCursor();
-    return {{m_run.trace(), m_run.states(), moment.event, moment.now},
+    return {{m_run.trace(), m_run.states(), moment.event, moment.now, m_allowed},
             moment,
             stopRules(),
             m_run.vocabulary()};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/session/stepping/allowed_choices.h"
 #include "engine/session/stepping/stepper_state.h"
 #include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
@@ -28,8 +29,17 @@ public:
     void setActive(bool active);
 
     /// Whether disk syncs are choices of their own, instead of completing with their step.
-    [[nodiscard]] bool showsSyncs() const { return m_showsSyncs; }
+    [[nodiscard]] bool showsSyncs() const
+    {
+        return m_allowed ? m_allowed->stepping() == session::Stepping::ShowsSyncs : m_showsSyncs;
+    }
+    /// Does nothing in a puzzle.
     void setShowsSyncs(bool shows);
+
+    /// Returns the choices of the puzzle that is being played; nullptr outside a puzzle.
+    [[nodiscard]] const session::AllowedChoices* allowed() const { return m_allowed.get(); }
+    /// While the choices are restricted, the run neither plays nor accepts other acts.
+    void restrictTo(std::shared_ptr<const session::AllowedChoices> allowed);
 
     /// Whether entries() lists the choices after the cursor. While an act is executed or the list
     /// is computed, entries() is an earlier list, and choosing from it does nothing.
@@ -71,7 +81,7 @@ public:
     void refreshTexts();
 
 signals:
-    /// isActive() or showsSyncs() has changed.
+    /// isActive(), showsSyncs() or allowed() has changed.
     void modeChanged();
     /// The list or its selected entry has changed.
     void listChanged();
@@ -116,6 +126,7 @@ private:
     RunView& m_run;
     bool m_isActive = false;
     bool m_showsSyncs = false;
+    std::shared_ptr<const session::AllowedChoices> m_allowed;
     int m_waitingChoices = 0; ///< how often chooseSelected() has found no current list
     TraceScoped<ShownList> m_shown{m_run};
     TraceScoped<std::optional<Moment>> m_requested{m_run};

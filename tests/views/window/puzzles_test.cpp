@@ -1,0 +1,225 @@
+// The shipped puzzles, played through the window's own controls.
+
+#include "engine/lessons/tasks/grading.h"
+#include "tests/engine/lessons/shipped_puzzles.h"
+#include "tests/support/sample.h"
+#include "tests/views/window/stepping_window.h"
+#include "views/pages/compare/puzzle_page.h"
+#include "views/pages/lesson/lesson_player.h"
+#include "views/pages/start/lesson_path_card.h"
+#include "views/pages/start/start_page.h"
+#include "views/window/commands/opening/start_commands.h"
+#include "views/window/library_item.h"
+
+#include <QListWidget>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTreeWidget>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class PuzzleWindow : public SteppingWindow
+{
+protected:
+    PuzzleWindow()
+        : SteppingWindow([](Services& services) {
+            services.lessonGroups = [](const QString& language) {
+                return std::vector{
+                    puzzlesGroup(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), language)};
+            };
+        })
+    {
+        window().setWindowState(Qt::WindowNoState);
+        window().resize(1366, 768);
+    }
+
+    [[nodiscard]] const lessons::LessonMachine& machine() const
+    {
+        return window().lesson().machine();
+    }
+
+    void awaitPuzzle(const std::string& name)
+    {
+        ASSERT_TRUE(testing_support::waitUntil([&] {
+            return window().path().endsWith(q(name + ".scenario")) && stepper().allowed() != nullptr
+                && stepper().hasCurrentList();
+        }));
+        settle();
+    }
+
+    void openPuzzle(const std::string& name)
+    {
+        window().open(q(lessons::pathOfPuzzle(name)));
+        awaitPuzzle(name);
+    }
+
+    void awaitText(const std::string& text) const
+    {
+        ASSERT_TRUE(testing_support::waitUntil([&] {
+            return visibleText().find(text) != std::string::npos;
+        })) << text
+            << " is not in\n"
+            << visibleText();
+    }
+
+    /// Clicks the choice in the list, and then its first button.
+    void choose(const std::string& choice)
+    {
+        const auto line = lessons::lineOfNamedChoice(choice, *run().trace(), *stepper().allowed(),
+                                                     EventId(run().eventCount()));
+        for (auto* row : window().findChildren<panels::stepping::ChoiceRow*>()) {
+            if (row->isVisible() && stepper().entries().at(row->index()).choice.line == line) {
+                QTest::mouseClick(row, Qt::LeftButton);
+                settle();
+                EXPECT_THAT(visibleText(), Not(HasSubstr("would violate")));
+                auto& details = child<panels::stepping::ChoiceDetails>();
+                return clickButton(details, details.findChild<QToolButton*>()->text());
+            }
+        }
+        FAIL() << choice << " is not among\n" << listedChoices();
+    }
+
+    void solve(const std::string& name)
+    {
+        const lessons::LoadedPuzzle puzzle(name);
+        for (const auto& choice : puzzle.task().solution) {
+            ASSERT_NO_FATAL_FAILURE(choose(choice));
+        }
+        awaitText(fmt::format("Solved\nChoices: {0} (shortest known: {0})",
+                              puzzle.task().solution.size()));
+        settle();
+    }
+
+    /// Activates the link with this text in a visible label.
+    void followLink(const QString& text)
+    {
+        const QRegularExpression link(QStringLiteral("href=\"([^\"]*)\"[^>]*>") + text);
+        for (auto* label : window().findChildren<QLabel*>()) {
+            if (const auto found = link.match(label->text());
+                label->isVisible() && found.hasMatch()) {
+                emit label->linkActivated(found.captured(1));
+                return settle();
+            }
+        }
+        FAIL() << text.toStdString() << " is no link in\n" << visibleText();
+    }
+
+    [[nodiscard]] std::size_t choiceCount() const
+    {
+        return machine().puzzleProgress().value().choices.size();
+    }
+};
+
+/// A sample has only one puzzle.
+std::vector<std::string> playedPuzzles()
+{
+    return test::sampleStride() == 1 ? lessons::shippedPuzzleNames()
+                                     : std::vector<std::string>{"said_too_soon"};
+}
+
+class PlayedPuzzle : public PuzzleWindow, public testing::WithParamInterface<std::string>
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(Puzzles, PlayedPuzzle, testing::ValuesIn(playedPuzzles()),
+                         [](const auto& each) { return each.param; });
+
+TEST_P(PlayedPuzzle, IsSolvedGradedAndComparedWithTheCorrectProtocol)
+{
+    ASSERT_NO_FATAL_FAILURE(openPuzzle(GetParam()));
+    ASSERT_NO_FATAL_FAILURE(solve(GetParam()));
+    EXPECT_THAT(run().staged().gauges(),
+                testing::Contains(testing::Field(&render::Gauge::color, render::ColorRole::Bad)));
+    const auto saved = run().session().toSessionText({}).value();
+    EXPECT_EQ(lessons::grade(lessons::LoadedPuzzle(GetParam()).plan, saved, "saved")
+                  .value()
+                  .tasks.at(0)
+                  .outcome,
+              lessons::TaskGrade::Outcome::Solved);
+
+    press(Qt::Key_Return);
+    const auto* page = window().findChild<pages::compare::PuzzlePage*>();
+    ASSERT_TRUE(page != nullptr && page->isVisible());
+    const auto& review = page->review();
+    ASSERT_EQ(review.findings.size(), 2U);
+    EXPECT_THAT(visibleText(), HasSubstr("Without the bug, your choices do not reach the goal."));
+    EXPECT_THAT(visibleText(), HasSubstr(review.rule));
+    EXPECT_THAT(page->findChild<QPlainTextEdit*>()->toPlainText().toStdString(),
+                HasSubstr("applies("));
+    const auto shownEvents = [page] {
+        return std::array{page->card(0).shownEvent(), page->card(1).shownEvent()};
+    };
+    EXPECT_EQ(shownEvents(), review.findings[1].moment.events);
+    emit page->findChild<QLabel*>("finding")->linkActivated({});
+    EXPECT_EQ(shownEvents(), review.findings[0].moment.events);
+    QTest::keyClick(page->findChild<QListWidget*>(), Qt::Key_End);
+    EXPECT_EQ(shownEvents(), review.choices.back().moment.events);
+}
+
+TEST_F(PuzzleWindow, UndoAndHintsCostNothing)
+{
+    ASSERT_NO_FATAL_FAILURE(openPuzzle("two_leaders"));
+    choose("fire n1 election");
+    choose("crash n2");
+    awaitText("Choices: 2 ");
+    clickButton(window(), QStringLiteral("Undo"));
+    awaitText("Choices: 1 ");
+    choose("fire n3 election");
+    choose("crash n1");
+    followLink(QStringLiteral("Show a hint"));
+    followLink(QStringLiteral("Show the next choice"));
+    followLink(QStringLiteral("Return to the known solution"));
+    awaitText("Next choice: Fire the election timer of n2");
+    EXPECT_EQ(choiceCount(), 1U);
+    followLink(QStringLiteral("Take this choice"));
+    awaitText("Choices: 2 ");
+    EXPECT_FALSE(machine().puzzleProgress()->hasLeftSolution());
+}
+
+TEST_F(PuzzleWindow, AcceptsOnlyThePuzzlesChoicesUntilThePlayerLeaves)
+{
+    ASSERT_NO_FATAL_FAILURE(openPuzzle("two_leaders"));
+    choose("fire n1 election");
+    const auto events = run().eventCount();
+    for (const auto key : {Qt::Key_D, Qt::Key_U, Qt::Key_H, Qt::Key_A, Qt::Key_S, Qt::Key_R}) {
+        press(key);
+    }
+    for (const auto* id : {"play", "byHand", "runFor", "until", "showSyncs"}) {
+        EXPECT_FALSE(window().actions()[id]->isEnabled()) << id;
+    }
+    run().act("isolate n1");
+    awaitText("puzzle does not allow that action");
+    EXPECT_EQ(run().eventCount(), events);
+    EXPECT_FALSE(stepper().showsSyncs());
+    EXPECT_EQ(openPopup(), nullptr);
+    actOnNode("n2", QStringLiteral("Crash"));
+    EXPECT_EQ(choiceCount(), 2U);
+
+    clickButton(window(), QStringLiteral("Explore freely"));
+    EXPECT_EQ(stepper().allowed(), nullptr);
+    EXPECT_TRUE(testing_support::waitUntil([&] { return run().eventCount() > events + 10; }));
+}
+
+TEST_F(PuzzleWindow, TheStartPageCountsOnlySolvedPuzzles)
+{
+    const auto progress = [this] {
+        window().startPage().show();
+        return child<pages::start::LessonPathCard>().accessibleDescription().toStdString();
+    };
+    const auto count = lessons::shippedPuzzleNames().size();
+    ASSERT_NO_FATAL_FAILURE(openPuzzle("charged_twice"));
+    EXPECT_THAT(progress(), HasSubstr(fmt::format("0 of {} puzzles solved", count)));
+    clickButton(child<pages::start::StartPage>(), QStringLiteral("Start: Tired of waiting"));
+    ASSERT_NO_FATAL_FAILURE(awaitPuzzle("tired_of_waiting"));
+    ASSERT_NO_FATAL_FAILURE(solve("tired_of_waiting"));
+    EXPECT_THAT(progress(), HasSubstr(fmt::format("1 of {} puzzles solved", count)));
+}
+
+} // namespace
+} // namespace lightcone::window

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "engine/lessons/puzzles/puzzle_review.h"
+#include "engine/session/library/rule_code.h"
+#include "views/pages/compare/puzzle_run_card.h"
+
+#include <QWidget>
+
+#include <array>
+
+class QBoxLayout;
+class QListWidget;
+
+namespace lightcone::pages::compare {
+
+/// What the page of a solved puzzle shows.
+struct SolvedPuzzle
+{
+    QString title{};
+    std::array<session::Recording, 2> runs{};
+    lessons::PuzzleReview review{};
+    std::optional<session::RuleSourceLocation> code{}; ///< of the rule that the bug breaks
+    scenario::parser::StageDirector::Translate translate{}; ///< for the puzzle's own texts
+    bool hasNextPuzzle = false;
+};
+
+/// Shows the player's run beside the same choices on the correct protocol, and below them the rule
+/// that the bug breaks, with its code. The page is deleted when it is closed.
+class PuzzlePage final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    PuzzlePage(const common::theme::Theme& theme, SolvedPuzzle puzzle, QWidget* parent = nullptr);
+
+    [[nodiscard]] const lessons::PuzzleReview& review() const { return m_puzzle.review; }
+    [[nodiscard]] const PuzzleRunCard& card(std::size_t side) const { return *m_cards.at(side); }
+
+signals:
+    void nextPuzzleRequested();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    QWidget* makeColumn();
+    QWidget* makeRuleCard();
+    void addFindings(QBoxLayout& column);
+    void addButtons(QBoxLayout& column);
+    void fillChoices();
+    void showFinding(std::size_t index);
+    void showMoment(const lessons::PuzzleReview::Moment&);
+
+    const common::theme::Theme& m_theme;
+    SolvedPuzzle m_puzzle;
+    std::array<PuzzleRunCard*, 2> m_cards{};
+    QListWidget* m_choices;
+};
+
+} // namespace lightcone::pages::compare

@@ -4,6 +4,7 @@
 #include "engine/describe/utf8.h"
 #include "engine/lessons/attempt_formatter.h"
 #include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/sentence.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/session/stepping/choice_names.h"
 #include "engine/session/stepping/step_summary.h"
@@ -69,11 +70,33 @@ private:
         return *m_comparison.runs.at(side).trace;
     }
 
-    [[nodiscard]] std::string headlineAt(std::size_t side, EventId last) const
+    [[nodiscard]] session::StepHeadline latestStepAt(std::size_t side, EventId last) const
     {
         return session::latestHeadline(
-                   {traceOf(side), m_comparison.runs.at(side).states.get(), last, m_vocabulary})
-            .title;
+            {traceOf(side), m_comparison.runs.at(side).states.get(), last, m_vocabulary});
+    }
+
+    [[nodiscard]] std::string headlineAt(std::size_t side, EventId last) const
+    {
+        return latestStepAt(side, last).title;
+    }
+
+    /// A step that follows no rule has only its trigger as a headline. Its note says what it did.
+    void addNoteOfUnnamedStep(std::vector<std::string>& lines, std::size_t side, EventId last) const
+    {
+        const auto& trace = traceOf(side);
+        const auto step = latestStepAt(side, last);
+        if (!step.event || !step.rule.empty() || !isStep(trace[step.event])) {
+            return;
+        }
+        for (auto id = step.event; id <= last; ++id.value) {
+            if (const auto& event = trace[id];
+                event.kind == trace::Kind::Note && event.cause == step.event) {
+                lines.push_back(render::noteWithNodeName(trace.about(), event.node, textOf(event),
+                                                         m_vocabulary.translate(textOf(event))));
+                return;
+            }
+        }
     }
 
     [[nodiscard]] std::string whyImpossible(const ComparedChoice& choice) const
@@ -120,6 +143,9 @@ private:
             return {whyImpossible(choice)};
         }
         std::vector<std::string> lines{headlineAt(side, last)};
+        if (choice.hasOtherOutcome()) {
+            addNoteOfUnnamedStep(lines, side, last);
+        }
         if (choice.sendsOtherMessages) {
             const auto sends = session::sentMessagesOf(traceOf(side), act, last, m_vocabulary);
             lines.push_back(sends.empty()

@@ -17,7 +17,7 @@ using common::theme::Space;
 namespace {
 
 constexpr int puzzleColumnWidth = 340;
-constexpr int shownCodeLines = 7;
+constexpr int ruleCardLines = 8;
 
 QLabel* addPuzzleLabel(QBoxLayout& layout, const QString& text, const char* kind)
 {
@@ -41,18 +41,15 @@ PuzzlePage::PuzzlePage(const common::theme::Theme& theme, SolvedPuzzle puzzle, Q
     setAttribute(Qt::WA_DeleteOnClose);
     setAccessibleName(m_puzzle.title);
     setFocusProxy(m_choices);
-    auto* runs = new QHBoxLayout;
-    runs->setSpacing(Space::medium);
+    auto* stage = new QVBoxLayout;
+    stage->setContentsMargins(Space::medium, Space::medium, Space::medium, Space::medium);
+    stage->setSpacing(Space::small);
     for (std::size_t side = 0; side < m_cards.size(); ++side) {
         m_cards.at(side) = new PuzzleRunCard(theme, q(review().runNames.at(side)),
                                              m_puzzle.runs.at(side), m_puzzle.translate, this);
         m_cards.at(side)->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-        runs->addWidget(m_cards.at(side), 1);
+        stage->addWidget(m_cards.at(side), 1);
     }
-    auto* stage = new QVBoxLayout;
-    stage->setContentsMargins(Space::medium, Space::medium, Space::medium, Space::medium);
-    stage->setSpacing(Space::medium);
-    stage->addLayout(runs, 1);
     if (!review().rule.empty()) {
         stage->addWidget(makeRuleCard());
     }
@@ -144,6 +141,7 @@ QWidget* PuzzlePage::makeRuleCard()
 {
     auto* card = new QFrame(this);
     card->setProperty("kind", "sheet");
+    card->setFixedHeight(ruleCardLines * fontMetrics().lineSpacing());
     auto* row = new QHBoxLayout(card);
     row->setContentsMargins(Space::wide, Space::small, Space::small, Space::small);
     row->setSpacing(Space::medium);
@@ -161,10 +159,8 @@ QWidget* PuzzlePage::makeRuleCard()
     if (code) {
         auto* view = new panels::inspector::CodeView(m_theme, card);
         view->setAccessibleName(tr("Source code of this rule"));
-        view->setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
         view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-        view->setMinimumHeight(shownCodeLines * view->fontMetrics().lineSpacing() + Space::wide);
         view->showLocation(*code);
         row->addWidget(view, 2);
     }

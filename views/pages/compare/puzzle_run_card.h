@@ -3,7 +3,9 @@
 #include "engine/scenario/parser/stage_director.h"
 #include "engine/session/runner/recording.h"
 #include "views/common/run/run_view.h"
-#include "views/pages/compare/compare_card.h"
+#include "views/common/theme/theme.h"
+
+#include <QFrame>
 
 class QLabel;
 
@@ -13,8 +15,9 @@ class Canvas;
 
 namespace lightcone::pages::compare {
 
-/// One run on the page of a solved puzzle: the outcome of a choice, the nodes and the messages.
-class PuzzleRunCard final : public CompareCard
+/// One run on the page of a solved puzzle: the outcome of a choice, the values that the puzzle
+/// draws, and the message diagram.
+class PuzzleRunCard final : public QFrame
 {
 public:
     /// `translate` translates the texts of the puzzle's stage lines.
@@ -27,9 +30,13 @@ public:
     [[nodiscard]] EventId shownEvent() const { return m_run.cursor().event(); }
 
 private:
+    void showGauges();
+
+    const common::theme::Theme& m_theme;
     common::run::RunView m_run;
     QLabel* m_headline;
     QLabel* m_details;
+    QLabel* m_gauges;
     panels::timeline::Canvas* m_timeline;
 };
 

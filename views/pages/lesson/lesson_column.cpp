@@ -249,11 +249,11 @@ bool LessonColumn::hasSolvedPuzzle() const
 
 bool LessonColumn::hasChoiceToUndo() const
 {
-    if (const auto progress = m_player.machine().puzzleProgress()) {
-        return !progress->choices.empty();
-    }
     if (!isStepping() || !m_run.trace()) {
         return false;
+    }
+    if (const auto& allowed = m_player.attempt().allowed) {
+        return !allowed->choiceActsIn(*m_run.trace(), EventId(m_run.eventCount())).empty();
     }
     for (auto id = m_run.eventCount(); id > m_player.machine().lessonEnd().event.value; --id) {
         if ((*m_run.trace())[EventId(id)].kind == trace::Kind::Act) {

@@ -20,7 +20,7 @@ public:
     LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path,
                    QWidget* parent = nullptr);
 
-    [[nodiscard]] QSize sizeHint() const override { return {142, isBanner() ? 40 : 160}; }
+    [[nodiscard]] QSize sizeHint() const override { return {142, isBanner() ? 36 : 160}; }
 
     /// Returns true if the card is one low row, across all columns and below the other cards.
     [[nodiscard]] bool isBanner() const { return m_path.holdsPuzzles; }

@@ -1617,6 +1617,10 @@
 <context>
     <name>lightcone::pages::lesson::LessonHeading</name>
     <message>
+        <source>Puzzle %1 of %2</source>
+        <translation>第 %1 道谜题，共 %2 道</translation>
+    </message>
+    <message>
         <source>%1 · in depth, %2 of %3</source>
         <translation>%1 · 深入，第 %2 课，共 %3 课</translation>
     </message>

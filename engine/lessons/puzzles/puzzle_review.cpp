@@ -9,6 +9,7 @@
 #include "engine/session/stepping/choice_names.h"
 #include "engine/session/stepping/step_summary.h"
 #include "engine/trace/event_text.h"
+#include "engine/trace/marks.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -219,7 +220,7 @@ private:
         constexpr std::string_view heading = "Where the bug first acted";
         const auto& steps = m_comparison.bugSteps;
         if (const auto index = m_comparison.bugChoice) {
-            if (!m_comparison.choices[*index].hasOtherOutcome()) {
+            if (!m_comparison.choices[*index].sendsOtherMessages) {
                 addWritesTo(m_review.choices[*index].moment);
             }
             addFinding(heading, *index);
@@ -266,8 +267,16 @@ std::optional<session::RuleSourceLocation> codeOfBrokenRule(const PuzzleComparis
     }
     const auto locations = session::codeOfRule(session::codeFolderOf(resources, plan.about.card.id),
                                                comparison.rule->name);
-    const auto nearest = std::ranges::min_element(
-        locations, {}, [bug](const auto& location) { return distanceToBug(location, bug->name); });
+    // A file in which the run has followed no other rule belongs to another mode of the protocol.
+    const auto followed = comparison.runs[PuzzleComparison::correct].trace->marks().rules().names();
+    const auto rankOf = [&](const session::RuleSourceLocation& location) {
+        const bool isUnused = std::ranges::none_of(followed, [&](std::string_view rule) {
+            return rule != comparison.rule->name
+                && location.text.find(fmt::format("\"{}\"", rule)) != std::string::npos;
+        });
+        return std::pair(isUnused, distanceToBug(location, bug->name));
+    };
+    const auto nearest = std::ranges::min_element(locations, {}, rankOf);
     return nearest != locations.end() ? std::optional(*nearest) : std::nullopt;
 }
 

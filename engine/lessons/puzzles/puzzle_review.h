@@ -43,8 +43,9 @@ struct PuzzleReview
 /// Computes states, so a window calls this on another thread.
 PuzzleReview reviewOf(const PuzzleComparison&, const render::Vocabulary&);
 
-/// Returns the code of the rule that the bug breaks. Of several locations, returns the one that is
-/// nearest to the bug's own code. Returns nullopt if the source is not among the resources.
+/// Returns the code of the rule that the bug breaks. Of several locations, prefers one in a file
+/// that the run has used, and near the bug's own code. Returns nullopt if the source is not among
+/// the resources.
 std::optional<session::RuleSourceLocation> codeOfBrokenRule(const PuzzleComparison&,
                                                             const std::filesystem::path& resources);
 

@@ -144,8 +144,8 @@ TEST(PuzzleComparison, FollowsThePlayersOwnChoices)
     const auto review = reviewOf(comparison, {});
     ASSERT_EQ(review.findings.size(), 2U);
     EXPECT_EQ(review.findings[0].text, "Choice 3: Fire the election timer of n3");
-    EXPECT_THAT(review.findings[0].moment.outcomes[0].back(), HasSubstr("votedFor=none"));
-    EXPECT_THAT(review.findings[0].moment.outcomes[1].back(), HasSubstr("votedFor=n3"));
+    EXPECT_THAT(review.findings[0].moment.outcomes[0].back(), HasSubstr("votedFor none"));
+    EXPECT_THAT(review.findings[0].moment.outcomes[1].back(), HasSubstr("votedFor n3"));
     EXPECT_EQ(review.findings[1].text, "Choice 8: Restart n1");
     EXPECT_EQ(review.findings[1].moment.outcomes[0].back(), "State: votedFor = none");
     EXPECT_EQ(review.findings[1].moment.outcomes[1].back(), "State: votedFor = n3");
@@ -187,6 +187,14 @@ TEST(PuzzleComparison, FindsABugThatActedInThePreparedPosition)
     const auto review = reviewOf(comparisonOf(puzzle, puzzle.task().solution), {});
     EXPECT_THAT(review.findings.at(0).text, testing::StartsWith("Before your first choice"));
     EXPECT_THAT(review.findings[0].moment.outcomes[0].back(), HasSubstr("without waiting"));
+}
+
+TEST(PuzzleComparison, ShowsTheCodeOfTheModeThatHasRun)
+{
+    const LoadedPuzzle puzzle("charged_twice"); // a choreography has the same rule
+    const auto comparison = comparisonOf(puzzle, puzzle.task().solution);
+    EXPECT_EQ(codeOfBrokenRule(comparison, LIGHTCONE_SOURCE_DIR "/resources").value().file,
+              "service.cpp");
 }
 
 class PuzzleAttempt : public testing::Test

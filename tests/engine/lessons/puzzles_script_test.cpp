@@ -70,6 +70,7 @@ TEST_P(ShippedPuzzle, IsSolvedByItsSolutionOnlyWithTheBug)
         correct.choose(choice);
     }
     EXPECT_FALSE(isSolvedRun(correct));
+    EXPECT_FALSE(showsHarm(correct));
     EXPECT_THAT(correct.runner().failures(), testing::IsEmpty());
 }
 

@@ -15,13 +15,17 @@
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QTreeWidget>
 
 #include <gmock/gmock.h>
 
 namespace lightcone::window {
 namespace {
 
+#define SHOT(x)                                                                                    \
+    if (getenv("SHOT")) {                                                                          \
+        QTest::qWait(700);                                                                         \
+        window().grab().save(q("/tmp/pz/s/" + GetParam() + x ".png"));                             \
+    }
 using testing::HasSubstr;
 using testing::Not;
 
@@ -144,7 +148,9 @@ TEST_P(PlayedPuzzle, IsSolvedGradedAndComparedWithTheCorrectProtocol)
                   .outcome,
               lessons::TaskGrade::Outcome::Solved);
 
+    SHOT("a");
     press(Qt::Key_Return);
+    SHOT("b");
     const auto* page = window().findChild<pages::compare::PuzzlePage*>();
     ASSERT_TRUE(page != nullptr && page->isVisible());
     const auto& review = page->review();
@@ -159,7 +165,10 @@ TEST_P(PlayedPuzzle, IsSolvedGradedAndComparedWithTheCorrectProtocol)
     EXPECT_EQ(shownEvents(), review.findings[1].moment.events);
     emit page->findChild<QLabel*>("finding")->linkActivated({});
     EXPECT_EQ(shownEvents(), review.findings[0].moment.events);
-    QTest::keyClick(page->findChild<QListWidget*>(), Qt::Key_End);
+    auto* list = page->findChild<QListWidget*>();
+    list->scrollToBottom();
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
+                      list->visualItemRect(list->item(list->count() - 1)).center());
     EXPECT_EQ(shownEvents(), review.choices.back().moment.events);
 }
 
@@ -209,17 +218,27 @@ TEST_F(PuzzleWindow, AcceptsOnlyThePuzzlesChoicesUntilThePlayerLeaves)
 
 TEST_F(PuzzleWindow, TheStartPageCountsOnlySolvedPuzzles)
 {
-    const auto progress = [this] {
+    const auto cardOfPuzzles = [this] {
         window().startPage().show();
-        return child<pages::start::LessonPathCard>().accessibleDescription().toStdString();
+        return window().findChildren<pages::start::LessonPathCard*>().back();
     };
     const auto count = lessons::shippedPuzzleNames().size();
     ASSERT_NO_FATAL_FAILURE(openPuzzle("charged_twice"));
-    EXPECT_THAT(progress(), HasSubstr(fmt::format("0 of {} puzzles solved", count)));
-    clickButton(child<pages::start::StartPage>(), QStringLiteral("Start: Tired of waiting"));
+    auto* card = cardOfPuzzles();
+    ASSERT_THAT(card->accessibleDescription().toStdString(),
+                HasSubstr(fmt::format(" 0 of {} puzzles solved", count)));
+    QTest::mouseClick(card, Qt::LeftButton);
+    ASSERT_NO_FATAL_FAILURE(
+        clickButton(child<pages::start::StartPage>(), QStringLiteral("Start: Tired of waiting")));
     ASSERT_NO_FATAL_FAILURE(awaitPuzzle("tired_of_waiting"));
     ASSERT_NO_FATAL_FAILURE(solve("tired_of_waiting"));
-    EXPECT_THAT(progress(), HasSubstr(fmt::format("1 of {} puzzles solved", count)));
+    press(Qt::Key_Return);
+    ASSERT_NO_FATAL_FAILURE(
+        clickButton(child<pages::compare::PuzzlePage>(), QStringLiteral("Next puzzle")));
+    ASSERT_NO_FATAL_FAILURE(awaitPuzzle("charged_twice"));
+    EXPECT_THAT(visibleText(), HasSubstr(fmt::format("Puzzle 2 of {}", count)));
+    EXPECT_THAT(cardOfPuzzles()->accessibleDescription().toStdString(),
+                HasSubstr(fmt::format(" 1 of {} puzzles solved", count)));
 }
 
 } // namespace

@@ -17,6 +17,7 @@ using common::theme::Space;
 namespace {
 
 constexpr int puzzleColumnWidth = 340;
+constexpr int choiceTextWidth = puzzleColumnWidth - 72; ///< without margins and the scroll bar
 constexpr int ruleCardLines = 8;
 
 QLabel* addPuzzleLabel(QBoxLayout& layout, const QString& text, const char* kind)
@@ -159,7 +160,7 @@ QWidget* PuzzlePage::makeRuleCard()
     if (code) {
         auto* view = new panels::inspector::CodeView(m_theme, card);
         view->setAccessibleName(tr("Source code of this rule"));
-        view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        view->setLineWrapMode(QPlainTextEdit::WidgetWidth);
         view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         view->showLocation(*code);
         row->addWidget(view, 2);
@@ -169,12 +170,20 @@ QWidget* PuzzlePage::makeRuleCard()
 
 void PuzzlePage::fillChoices()
 {
+    m_choices->ensurePolished();
     for (int row = 0; const auto& choice : review().choices) {
         auto* item =
             row < m_choices->count() ? m_choices->item(row) : new QListWidgetItem(m_choices);
         const auto text = QStringLiteral("%1. %2").arg(++row).arg(q(choice.name));
         item->setText(choice.remark.empty() ? text
                                             : text + QStringLiteral(" · ") + q(choice.remark));
+        // The list's own estimate ignores its padding, and elides a text that nearly fits.
+        item->setSizeHint(
+            {1,
+             m_choices->fontMetrics()
+                     .boundingRect(0, 0, choiceTextWidth, 0, Qt::TextWordWrap, item->text())
+                     .height()
+                 + Space::tight});
         item->setForeground(m_theme.colorOf(choice.remark.empty() ? render::ColorRole::Muted
                                                                   : render::ColorRole::Text));
     }

@@ -16,6 +16,7 @@ struct LessonCard
     QString nextPath; ///< empty for the last lesson
     QStringList takeaways; ///< what the user has learned
     bool isAdvanced = false;
+    bool isPuzzle = false; ///< true for a shipped puzzle
     bool hasSimulatedTwin =
         false; ///< true if the lesson uses a real system, and also has a simulated version
 };

@@ -182,7 +182,9 @@ void LessonHeading::setLesson(const LessonCard& lesson)
 {
     m_position->setVisible(!lesson.protocol.isEmpty());
     const auto place = lesson.isAdvanced ? tr("%1 · in depth, %2 of %3") : tr("%1 · %2 of %3");
-    m_position->setText(place.arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
+    m_position->setText(lesson.isPuzzle
+                            ? tr("Puzzle %1 of %2").arg(lesson.number).arg(lesson.count)
+                            : place.arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
     m_title->setText(lesson.title);
     m_title->setToolTip(plainTooltip(lesson.title));
     refresh();

@@ -1,5 +1,6 @@
 #include "views/window/lesson/lesson_shelf.h"
 
+#include "engine/lessons/puzzles/puzzle_library.h"
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/real_lesson.h"
 
@@ -49,6 +50,7 @@ pages::lesson::LessonCard lessonCard(const std::vector<panels::library::LessonGr
     followed = shelf->id;
     const auto item = std::ranges::find_if(shelf->items, isIt(here));
     card.protocol = shelf->title;
+    card.isPuzzle = shelf->id == QLatin1String(lessons::puzzleFolderName);
     const auto isAlike = [&](const panels::library::LibraryItem& other) {
         return other.core == item->core;
     };

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <set>
 
 namespace lightcone::lessons {
 namespace {
@@ -239,6 +240,22 @@ private:
     PuzzleReview m_review;
 };
 
+/// Returns the rules that the node in which the bug first acted follows in the correct run.
+std::set<std::string> rulesOfNodeWithBug(const PuzzleComparison& comparison)
+{
+    const auto& trace = *comparison.runs[PuzzleComparison::correct].trace;
+    const auto bugStep = comparison.bugSteps[PuzzleComparison::correct];
+    std::set<std::string> rules;
+    for (EventId id(1); bugStep && id.value <= trace.size(); ++id.value) {
+        if (trace[id].node == trace[bugStep].node) {
+            for (const auto& rule : trace.marks().rules().appliedAt(id)) {
+                rules.emplace(rule.name);
+            }
+        }
+    }
+    return rules;
+}
+
 /// Returns how many lines lie between the location and the nearest use of the bug's enumerator.
 std::size_t distanceToBug(const session::RuleSourceLocation& location, std::string bug)
 {
@@ -267,8 +284,8 @@ std::optional<session::RuleSourceLocation> codeOfBrokenRule(const PuzzleComparis
     }
     const auto locations = session::codeOfRule(session::codeFolderOf(resources, plan.about.card.id),
                                                comparison.rule->name);
-    // A file in which the run has followed no other rule belongs to another mode of the protocol.
-    const auto followed = comparison.runs[PuzzleComparison::correct].trace->marks().rules().names();
+    // A file in which the node has followed no other rule belongs to another mode or role.
+    const auto followed = rulesOfNodeWithBug(comparison);
     const auto rankOf = [&](const session::RuleSourceLocation& location) {
         const bool isUnused = std::ranges::none_of(followed, [&](std::string_view rule) {
             return rule != comparison.rule->name

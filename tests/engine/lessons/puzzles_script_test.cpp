@@ -24,16 +24,6 @@ protected:
 INSTANTIATE_TEST_SUITE_P(Puzzles, ShippedPuzzle, testing::ValuesIn(shippedPuzzleNames()),
                          [](const auto& each) { return each.param; });
 
-bool showsHarm(const PuzzleRun& run)
-{
-    const auto point = run.point();
-    scenario::parser::StageDirector director(point.trace);
-    director.setFinished(true);
-    return std::ranges::count(director.gaugesAt(point.states->at(point.event), point.now),
-                              render::ColorRole::Bad, &render::Gauge::color)
-        > 0;
-}
-
 TEST(ShippedPuzzles, CoverEveryProtocolFromShortToLong)
 {
     std::set<std::string> protocols;

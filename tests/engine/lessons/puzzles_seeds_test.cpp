@@ -77,6 +77,9 @@ TEST_P(WalkedPuzzle, AcceptsOtherSolutionsAndNamesTheBrokenRule)
         }
         SCOPED_TRACE(fmt::format("seed {}: {}", seed, fmt::join(choices, "; ")));
         EXPECT_GE(choices.size(), stored.size()) << "store this shorter solution";
+        // The diagram marks the violation, if that is the goal.
+        EXPECT_TRUE(showsHarm(puzzle.runAfter(choices))
+                    || run.trace()[status.event].kind == trace::Kind::Violation);
         const auto comparison =
             compareWithCorrectProtocol(puzzle.lesson(), puzzle.task(), choices).value();
         EXPECT_FALSE(comparison.reachesGoalWithoutBug);

@@ -3,6 +3,7 @@
 #include "engine/lessons/puzzles/named_choices.h"
 #include "engine/lessons/puzzles/puzzle_library.h"
 #include "engine/lessons/puzzles/puzzle_run.h"
+#include "engine/scenario/parser/stage_director.h"
 #include "engine/session/runner/recording.h"
 
 #include <gtest/gtest.h>
@@ -58,6 +59,17 @@ struct LoadedPuzzle
 inline bool isSolvedRun(const PuzzleRun& run)
 {
     return run.status().value().state == TaskStatus::State::Solved;
+}
+
+/// Returns true if a `draw` line of the puzzle is red.
+inline bool showsHarm(const PuzzleRun& run)
+{
+    const auto point = run.point();
+    scenario::parser::StageDirector director(point.trace);
+    director.setFinished(true);
+    return std::ranges::count(director.gaugesAt(point.states->at(point.event), point.now),
+                              render::ColorRole::Bad, &render::Gauge::color)
+        > 0;
 }
 
 } // namespace lightcone::lessons

@@ -21,11 +21,6 @@
 namespace lightcone::window {
 namespace {
 
-#define SHOT(x)                                                                                    \
-    if (getenv("SHOT")) {                                                                          \
-        QTest::qWait(700);                                                                         \
-        window().grab().save(q("/tmp/pz/s/" + GetParam() + x ".png"));                             \
-    }
 using testing::HasSubstr;
 using testing::Not;
 
@@ -148,9 +143,7 @@ TEST_P(PlayedPuzzle, IsSolvedGradedAndComparedWithTheCorrectProtocol)
                   .outcome,
               lessons::TaskGrade::Outcome::Solved);
 
-    SHOT("a");
     press(Qt::Key_Return);
-    SHOT("b");
     const auto* page = window().findChild<pages::compare::PuzzlePage*>();
     ASSERT_TRUE(page != nullptr && page->isVisible());
     const auto& review = page->review();

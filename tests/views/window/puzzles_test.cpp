@@ -78,6 +78,8 @@ protected:
                 QTest::mouseClick(row, Qt::LeftButton);
                 settle();
                 EXPECT_THAT(visibleText(), Not(HasSubstr("would violate")));
+                const auto* lastStep = window().findChild<QLabel*>("lastStep");
+                EXPECT_GE(lastStep->height(), lastStep->heightForWidth(lastStep->width()));
                 auto& details = child<panels::stepping::ChoiceDetails>();
                 return clickButton(details, details.findChild<QToolButton*>()->text());
             }

@@ -62,10 +62,6 @@ SteppingView::SteppingView(const common::theme::Theme& theme, common::run::RunVi
     m_lastStep->setWordWrap(true);
     m_lastStep->setMinimumWidth(1);
     m_lastStep->setAlignment(Qt::AlignTop);
-    // A fixed height keeps the first row, and its buttons, in place.
-    m_lastStep->setFixedHeight(
-        2 * QFontMetrics(m_theme.font(render::Typeface::UiBold, FontSize::large)).lineSpacing()
-        + fontMetrics().lineSpacing() + 2);
 
     auto* first = new QHBoxLayout;
     first->addWidget(m_count, 1);
@@ -143,6 +139,17 @@ void SteppingView::refreshLastStep()
                     .arg(m_theme.colorOf(render::ColorRole::Calm).name(), rule.toHtmlEscaped());
     }
     m_lastStep->setText(html);
+    // A fixed height keeps the first row, and its buttons, in place. A puzzle's list is narrow and
+    // tall, so there the text gets another line, and more if it needs them.
+    const int line = fontMetrics().lineSpacing();
+    const int usual =
+        2 * QFontMetrics(m_theme.font(render::Typeface::UiBold, FontSize::large)).lineSpacing()
+        + line + 2;
+    m_lastStep->setMinimumHeight(0); // heightForWidth() is never below the minimum
+    m_lastStep->setFixedHeight(
+        m_run.stepper().allowed() == nullptr
+            ? usual
+            : std::max(usual + line, m_lastStep->heightForWidth(m_lastStep->width())));
     m_lastStep->setToolTip(Qt::convertFromPlainText((title + u'\n' + q(step.ruleText)).trimmed(),
                                                     Qt::WhiteSpaceNormal));
 }

@@ -5,6 +5,7 @@
 #include "tests/support/sample.h"
 #include "tests/views/window/stepping_window.h"
 #include "views/common/run/staged_run.h"
+#include "views/common/theme/text.h"
 #include "views/pages/compare/puzzle_page.h"
 #include "views/pages/lesson/lesson_player.h"
 #include "views/pages/start/lesson_path_card.h"

@@ -111,17 +111,13 @@ private:
         const auto& affected = m_incident.affected;
         std::vector<std::string> sentences;
         constexpr std::size_t maxKeys = 4;
+        const bool listsKeys = affected.kind == Kind::Keys && affected.keys.size() <= maxKeys;
         if (affected.kind == Kind::Writes) {
             sentences.push_back(timed("No write succeeded for {time}, but reads went on.",
                                       m_incident.impact.writeOutage));
-        } else if (affected.kind == Kind::Keys) {
-            sentences.push_back(
-                affected.keys.size() <= maxKeys
-                    ? formatPattern("Only requests for {keys} were affected.",
-                                    {{"keys", m_formatter.joinAsList(affected.keys)}})
-                    : formatPattern(
-                        "Only requests for {number} of the keys were affected.",
-                        {{"number", render::withThousandsSeparators(affected.keys.size())}}));
+        } else if (listsKeys) {
+            sentences.push_back(formatPattern("Only requests for {keys} were affected.",
+                                              {{"keys", m_formatter.joinAsList(affected.keys)}}));
         } else if (affected.kind == Kind::Region) {
             sentences.push_back(
                 formatPattern("The clients in {region} were not served, and no others had errors.",
@@ -134,8 +130,7 @@ private:
                     "Locked keys: {keys}.", {{"keys", m_formatter.joinAsList(group.stall.keys)}}));
             }
         }
-        for (std::size_t i = 0;
-             i < rows.size() && m_incident.isLedByStall && affected.kind != Kind::Keys; ++i) {
+        for (std::size_t i = 0; i < rows.size() && m_incident.isLedByStall && !listsKeys; ++i) {
             const auto& line = m_incident.lines[i];
             const auto& faults = m_incident.stalls.front().stall.cause.faults;
             if (line.keys.served > 0 && !line.isRepetition
@@ -143,6 +138,11 @@ private:
                     != line.episode.parts.end()) {
                 sentences.push_back(rows[i].details.back());
             }
+        }
+        if (sentences.empty() && affected.kind == Kind::Keys) {
+            sentences.push_back(
+                formatPattern("Only requests for {number} of the keys were affected.",
+                              {{"number", render::withThousandsSeparators(affected.keys.size())}}));
         }
         if (sentences.empty() && affected.kind == Kind::Some) {
             sentences.push_back(formatPattern("Other requests succeeded in time."));

@@ -53,10 +53,8 @@ protected:
     [[nodiscard]] QToolButton* buttonOfTheNode(const char* text) const
     {
         // A small picture has a shorter bar.
-        if (window().stage().isShown(PanelId::Timeline)) {
-            window().stage().maximizePanel(PanelId::Cluster);
-            QCoreApplication::processEvents();
-        }
+        window().stage().maximizePanel(PanelId::Cluster);
+        QCoreApplication::processEvents();
         QToolButton* found = nullptr;
         waitUntil([&] {
             for (auto* each : window()
@@ -68,6 +66,8 @@ protected:
         });
         return found;
     }
+
+    void showAllPanels() const { window().stage().maximizePanel(std::nullopt); }
 
     const std::string crash =
         "cluster raft\nrequest campaign to n1\nload rate=20/s\nat 2s crash n1\nrun 10s\n";
@@ -323,8 +323,12 @@ TEST_F(WhatHappened, TheMenuOfANodeSavesAndRestoresItsDisk)
     choose("Restore the saved copy");
     EXPECT_THAT(run().session().toScenarioText().value(),
                 testing::ContainsRegex("disk n2 save.*disk n2 restore"));
-    EXPECT_THAT(list().rows().back()->text().toStdString(),
-                testing::HasSubstr("You restored an older disk of n2"));
+    showAllPanels();
+    EXPECT_TRUE(waitUntil([this] {
+        return std::ranges::any_of(list().rows(), [](const auto* row) {
+            return row->text().contains("You restored an older disk of n2");
+        });
+    }));
 }
 
 TEST_F(WhatHappened, TrafficComesBackAsItBegan)
@@ -431,6 +435,7 @@ TEST_F(WhatHappened, FollowsTheButtonsOfANodeAndAnUndo)
     ASSERT_NE(kill, nullptr);
     kill->click();
     EXPECT_NE(buttonOfTheNode("Restart"), nullptr);
+    showAllPanels();
     EXPECT_TRUE(nowHas("n2 leads."));
     EXPECT_TRUE(nowHas("n1 is down."));
     window().actions()["undo"]->trigger();

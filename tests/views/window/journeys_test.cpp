@@ -222,6 +222,7 @@ TEST_F(Journey, BackFromTheCardsRequestReturnsToTheCard)
     pressKeyOf("back");
     EXPECT_TRUE(waitUntil([&] { return links() != nullptr; }));
     EXPECT_THAT(visibleText(), HasSubstr("No majority"));
+    pressKeyOf("back"); // The link has also selected its incident.
     EXPECT_EQ(run().cursor().instant(), time);
 }
 

@@ -99,20 +99,6 @@ protected:
         settle();
     }
 
-    /// Activates the link with this text in a visible label.
-    void followLink(const QString& text)
-    {
-        const QRegularExpression link(QStringLiteral("href=\"([^\"]*)\"[^>]*>") + text);
-        for (auto* label : window().findChildren<QLabel*>()) {
-            if (const auto found = link.match(label->text());
-                label->isVisible() && found.hasMatch()) {
-                emit label->linkActivated(found.captured(1));
-                return settle();
-            }
-        }
-        FAIL() << text.toStdString() << " is no link in\n" << visibleText();
-    }
-
     [[nodiscard]] std::size_t choiceCount() const
     {
         return machine().puzzleProgress().value().choices.size();

@@ -79,7 +79,7 @@ TEST_F(SteppedTask, BuildsADuel)
     }
     expectSolved();
 
-    clickButtonWith("Back");
+    ASSERT_NO_FATAL_FAILURE(followLink(QStringLiteral("Back to the lesson")));
     EXPECT_TRUE(testing_support::waitUntil([this] { return !stepper().isActive(); }));
 }
 

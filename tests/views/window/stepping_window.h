@@ -66,6 +66,20 @@ protected:
         FAIL() << "no button " << text.toStdString();
     }
 
+    /// Activates the link with this text in a visible label.
+    void followLink(const QString& text)
+    {
+        const QRegularExpression link(QStringLiteral("href=\"([^\"]*)\"[^>]*>") + text);
+        for (auto* label : window().findChildren<QLabel*>()) {
+            if (const auto found = link.match(label->text());
+                label->isVisible() && found.hasMatch()) {
+                emit label->linkActivated(found.captured(1));
+                return settle();
+            }
+        }
+        FAIL() << text.toStdString() << " is no link in\n" << visibleText();
+    }
+
     /// Returns the last row whose label and route match the pattern, which is the newest message.
     [[nodiscard]] panels::stepping::ChoiceRow* rowMatching(const QString& pattern) const
     {

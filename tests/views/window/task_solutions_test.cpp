@@ -193,8 +193,9 @@ TEST_P(ShippedTask, IsSolvedByItsSolution)
             << visibleText();
         EXPECT_THAT(visibleText(), testing::HasSubstr("Solved"));
         if (i + 1 < tasks.size()) {
-            window().actions()["byHand"]->trigger();
-            ASSERT_TRUE(clickButtonWith("Back"));
+            if (!clickButtonWith("Back")) { // While a choice can be undone, the button is Undo.
+                ASSERT_NO_FATAL_FAILURE(followLink(QStringLiteral("Back to the lesson")));
+            }
         }
     }
 }

@@ -26,7 +26,7 @@ struct BarPlacement
 {
     QRectF rect;
     double covered = std::numeric_limits<double>::max(); ///< the area of cards below the bar
-    bool coversCard = true;
+    bool coversCard = true; ///< or a mark of the selected card
 };
 
 /// Tries the sides of the card, the outer side first, because the links run between the cards.
@@ -49,6 +49,7 @@ BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& roo
     std::ranges::stable_sort(corners, std::greater(), [&](QPointF corner) {
         return QLineF(QRectF(corner, size).center(), room.center()).length();
     });
+    const auto marks = taken;
     QPolygonF centres;
     for (const auto& [node, rect] : layout.nodes) {
         taken.push_back(toQRect(rect));
@@ -73,7 +74,8 @@ BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& roo
             return tried.rect.intersects(toQRect(each.second));
         };
         tried.coversCard = std::ranges::any_of(layout.nodes, isCovered)
-            || std::ranges::any_of(layout.clients, isCovered);
+            || std::ranges::any_of(layout.clients, isCovered)
+            || std::ranges::any_of(marks, [&](auto& mark) { return tried.rect.intersects(mark); });
         if (std::pair(tried.coversCard, tried.covered) < std::pair(best.coversCard, best.covered)) {
             best = tried;
         }

@@ -125,7 +125,7 @@ std::vector<TextbookFailure> textbookFailures()
          "participantWait", [](Probe p) { return p.running("p1") == 0; }, 500ms},
         {"OrchestratorCrashes", "saga" + trips, "at {0} crash orchestrator for {1}",
          "noOrchestrator", [](Probe p) { return p.running("orchestrator") == 0; }},
-        {"StepAfterThePivotRetries", "saga" + trips, "at {0} crash mail for {1}", "stepWait",
+        {"StepAfterThePivotRetries", "saga" + trips, "at {0} crash mail for {1}", "retryAfterPivot",
          [](Probe p) { return p.running("mail") == 0; }, 1500ms},
         {"ChoreographedServiceIsPaused", "saga mode=choreographed" + trips,
          "at {0} pause mail for {1}", "stepWait", [](Probe p) { return p.running("mail") == 0; },

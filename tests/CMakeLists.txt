@@ -52,6 +52,10 @@ endforeach()
 foreach(name test_search_find test_search_experiment test_web)
     target_link_libraries(${name} PRIVATE lightcone_allocator)
 endforeach()
+# The player of playable pages, which tests/web/walk.mjs compares with its WebAssembly build.
+add_executable(native_player EXCLUDE_FROM_ALL web/native_player.cpp)
+target_link_libraries(native_player PRIVATE lightcone_web lightcone_catalog)
+lightcone_compile_as(native_player cold)
 target_link_libraries(test_search_find PRIVATE lightcone_cluster) # it shrinks a run of real nodes
 target_link_libraries(test_search_experiment PRIVATE lightcone_find) # one test uses every replay
 get_property(names GLOBAL PROPERTY LIGHTCONE_PROTOCOLS)

@@ -1,7 +1,11 @@
 name: Site
 
-# Publishes the course as a playable site. Choose "GitHub Actions" as the source of Pages first.
-on: workflow_dispatch
+# Publishes the lessons and puzzles as a playable site, with each release. First choose "GitHub
+# Actions" as the source of Pages, and let the environment github-pages accept the tags v*.
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
 
 permissions:
   contents: read

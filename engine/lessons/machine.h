@@ -271,6 +271,9 @@ public:
     [[nodiscard]] std::optional<std::size_t> awaitedTask() const;
     /// Returns true if the reader has ever solved that task in this lesson.
     [[nodiscard]] bool isSolved(std::size_t task) const { return m_solved.contains(task); }
+    /// Returns true if the reader has acted since the lesson was left. The disk syncs that complete
+    /// a puzzle's position do not count.
+    [[nodiscard]] bool hasChoiceToUndo() const;
     /// Returns the index of the lesson's first task that is a puzzle.
     [[nodiscard]] std::optional<std::size_t> firstPuzzle() const;
     /// Returns nullopt unless the current attempt is at a puzzle.

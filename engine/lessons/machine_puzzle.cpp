@@ -54,6 +54,23 @@ std::optional<PuzzleProgress> LessonMachine::puzzleProgress() const
                             *branch().trace, lastEvent(), m_attempt.status);
 }
 
+bool LessonMachine::hasChoiceToUndo() const
+{
+    if (m_phase != Phase::Trying || !branch().trace) {
+        return false;
+    }
+    const auto& trace = *branch().trace;
+    if (m_attempt.allowed) {
+        return !m_attempt.allowed->choiceActsIn(trace, lastEvent()).empty();
+    }
+    for (auto id = lastEvent(); id > lessonEnd().event; --id.value) {
+        if (trace[id].kind == trace::Kind::Act) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void LessonMachine::showNextChoice()
 {
     if (const auto progress = puzzleProgress()) {

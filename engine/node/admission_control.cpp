@@ -104,7 +104,7 @@ private:
         if (m_samples.size() <= repliesInRow) {
             return {};
         }
-        intervals = std::min(intervals, std::ssize(m_samples) - 1);
+        intervals = std::min<std::int64_t>(intervals, std::ssize(m_samples) - 1);
         const auto first = m_samples.end() - intervals - 1;
         auto growth = Duration::max();
         for (std::int64_t part = 0; part < parts; ++part) {

@@ -3,6 +3,7 @@
 extern "C" const void* lightconeModule()
 {
     namespace web = lightcone::web;
-    static constexpr web::Module module{web::page, web::slides, web::still, web::report};
+    static constexpr web::Module module{web::page,   web::slides,        web::still,
+                                        web::report, web::siteAddressOf, web::linkTo};
     return &module;
 }

@@ -1,6 +1,7 @@
 #include "engine/web/playable.h"
 
 #include "engine/modules/modules.h"
+#include "engine/scenario/parser/new_run_form.h"
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/resources.h"
 #include "engine/session/saving/session_metadata.h"
@@ -25,7 +26,12 @@ const std::string& scenarioToPlay(const ExportSource& source)
 
 std::optional<NotPlayableReason> whyNotPlayable(const ExportSource& source)
 {
-    const auto parsed = scenario::parser::parseScenario(scenarioToPlay(source));
+    return whyNotPlayable(scenarioToPlay(source));
+}
+
+std::optional<NotPlayableReason> whyNotPlayable(const std::string& scenario)
+{
+    const auto parsed = scenario::parser::parseScenario(scenario);
     if (!parsed || parsed->cluster.protocol == scenario::parser::programCluster
         || scenario::parser::isRealSystem(*parsed)) {
         return NotPlayableReason{
@@ -56,6 +62,44 @@ Result<std::string> engineScript(const std::filesystem::path& resources, std::st
                                "var lightconeEngine = \"" + compressToBase85(code.str()) + "\";\n");
 }
 
+Result<Playground> playgroundOf(const std::filesystem::path& resources, const node::Card& card,
+                                const PageTranslations& translations)
+{
+    const auto file = resources / "scenarios" / card.id / "new_run.json";
+    const auto form = scenario::parser::readNewRunForm(language::readText(file), card);
+    if (!form) {
+        return Error{form.error().message, file.string()};
+    }
+    // The prefix keeps a label apart from the same word in a node's state.
+    const auto translated = [&](const std::string& label) {
+        const auto text = translations.translate("choice/" + label);
+        return text == "choice/" + label ? label : text;
+    };
+    Playground playground{.startUp = form->startUp};
+    std::vector<std::vector<std::size_t>> combinations{{}};
+    for (const auto& field : form->fields) {
+        if (field.options.empty()) {
+            continue;
+        }
+        const auto initial = initialOptionOf(*form, field, card);
+        playground.initial = playground.initial * field.options.size() + initial;
+        auto& texts = playground.fields.emplace_back(
+            std::vector{translated(field.label), std::to_string(initial)});
+        for (const auto& option : field.options) {
+            texts.push_back(translated(option.label));
+        }
+        for (const auto& shorter : std::exchange(combinations, {})) {
+            for (std::size_t option = 0; option < field.options.size(); ++option) {
+                combinations.emplace_back(shorter).push_back(option);
+            }
+        }
+    }
+    for (const auto& chosen : combinations) {
+        playground.scenarios.push_back(singleMessageScenario(*form, card, chosen));
+    }
+    return playground;
+}
+
 std::string playerConfigOf(const ExportSource& source, const SiteNavigation& neighbours)
 {
     // The other branches of a saved session repeat its solutions, so they are left out.
@@ -64,7 +108,13 @@ std::string playerConfigOf(const ExportSource& source, const SiteNavigation& nei
     boost::json::object opening{
         {"scenario", source.solutions ? text : scenario::parser::withoutSolutions(text)},
         {"name", source.file.empty() ? "session" : source.file.stem().string() + "-session"},
-        {"next", neighbours.next}};
+        {"next", neighbours.next},
+        {"theme", language::readText(source.resources / "theme" / "tokens.json")}};
+    if (const auto* playground = neighbours.playground) {
+        opening["fields"] = boost::json::value_from(playground->fields);
+        opening["variants"] = boost::json::value_from(playground->scenarios);
+        opening["startUp"] = toScenarioText(playground->startUp);
+    }
     if (source.language != "en") {
         const auto ending = "." + source.language + ".txt";
         const auto scenarios = source.resources / "scenarios";
@@ -103,7 +153,7 @@ Result<std::string> playerMarkup(const ExportSource& source, const PageTranslati
 <div id="tabs"></div><div id="menu" role="group" aria-label="{}"></div></div>
 <main id="column" tabindex="-1"><div id="notice" role="status"></div>
 <div id="narration" aria-live="polite"></div><div id="offers"></div>
-<div id="closing"></div><div id="tools"></div>
+<div id="choices"></div><div id="closing"></div><div id="tools"></div>
 <input id="file" type="file"></main>
 <footer id="keys"></footer>
 <script id="opening" type="application/octet-stream">{}</script>

@@ -1,6 +1,7 @@
 #include "engine/web/site.h"
 
 #include "engine/core/output_file.h"
+#include "engine/lessons/puzzles/puzzle_library.h"
 #include "engine/lessons/search.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
@@ -87,6 +88,27 @@ ExportSource sourceOf(const SiteOptions& options, const std::filesystem::path& f
     return source;
 }
 
+/// Puzzles cannot be watched, so only a playable site of the shipped lessons has them.
+std::vector<session::LearningPath> pathsOf(const SiteOptions& options)
+{
+    auto paths = session::learningPaths(options.scenarios);
+    std::error_code ignored;
+    if (options.play && equivalent(options.scenarios, options.resources / "scenarios", ignored)) {
+        paths.push_back({lessons::puzzleFolderName, "Puzzles", "Break the protocol yourself",
+                         lessons::loadPuzzles(options.resources / lessons::puzzleFolderName)});
+    }
+    return paths;
+}
+
+/// Returns the page of a lesson in the path of its own folder.
+std::filesystem::path pageOfLesson(const std::filesystem::path& file,
+                                   const std::filesystem::path& scenarios)
+{
+    const auto page = file.lexically_relative(scenarios).replace_extension(".html");
+    // The puzzles' folder is beside that of the scenarios.
+    return *page.begin() == ".." ? page.lexically_relative("..") : page;
+}
+
 Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
 {
     const auto paths = scenario::parser::ScenarioTranslation::loadFor(
@@ -95,11 +117,15 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
         return paths.error();
     }
     std::vector<ListedLesson> lessons;
-    for (const auto& path : session::learningPaths(options.scenarios)) {
+    for (const auto& path : pathsOf(options)) {
         auto translations = PageTranslations::load(sourceOf(options, {}), path.id).value();
+        const bool isPuzzles = path.id == lessons::puzzleFolderName && options.play;
+        const auto translatePath = [&](const std::string& text) {
+            return isPuzzles ? translations.pageTexts(text) : (*paths)(text);
+        };
         const auto* protocol = node::findProtocol(path.id);
         const auto title = !path.title.empty()
-            ? (*paths)(path.title)
+            ? translatePath(path.title)
             : translations.translate(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
             auto narration =
@@ -110,7 +136,7 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
             translations.narration = std::move(*narration);
             const auto english = std::exchange(entry.title, translations.translate(entry.title));
             entry.summary = translations.translate(entry.summary);
-            entry.pathSummary = (*paths)(path.summary);
+            entry.pathSummary = translatePath(path.summary);
             const auto terms = options.play && entry.folder == path.id
                 ? searchTermsOf({entry.topics,
                                  {entry.title, english},
@@ -119,7 +145,7 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
                                  lessons::narrationIn(entry.file, options.language),
                                  entry.core})
                 : "";
-            auto page = entry.file.lexically_relative(options.scenarios).replace_extension(".html");
+            auto page = pageOfLesson(entry.file, options.scenarios);
             if (page == "index.html") {
                 return Error{"a lesson cannot be named 'index', which is the site's home page",
                              entry.file.string()};
@@ -185,7 +211,7 @@ std::string listOfPath(const SiteOptions& options, std::span<const ListedLesson>
                                 searchTermsOf({.titles = {titleOfPlayground(options, protocol)}}),
                                 pageOfPlayground(protocol))
                 + element("b", titleOfPlayground(options, protocol))
-                + element("span", own("Crash nodes, cut links, and read what happened."))
+                + element("span", own("Choose each message, crash nodes, and cut links."))
                 + "</a></li>\n";
         }
     }
@@ -277,9 +303,16 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
         !written) {
         return written;
     }
-    const auto title = titleOfPlayground(options, protocol);
-    auto parsed = scenario::parser::parseScenario(fmt::format(
-        "# {}\ncluster {} seed=1 clients=3\nload rate=10/s keys=5\nrun 500ms\n", title, protocol));
+    const auto own = PageTranslations::load(sourceOf(options, {}), protocol).value();
+    const auto playground =
+        playgroundOf(options.resources, node::findProtocol(protocol)->card(), own);
+    if (!playground) {
+        return playground.error();
+    }
+    // The stills for a browser without the engine show the run's first moments.
+    const auto& opening = playground->scenarios.at(playground->initial);
+    auto parsed = scenario::parser::parseScenario(
+        fmt::format("# {}\n{}run 500ms\n", titleOfPlayground(options, protocol), opening));
     const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
     auto recording = plan ? session::recordScenario(*plan) : plan.error();
     if (!recording) {
@@ -287,11 +320,29 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
     }
     auto source = sourceOf(options, protocol);
     source.recording = std::move(*recording);
-    return put(folder / pageOfPlayground(protocol),
-               linkedPage(source, {"index.html", translations.pageTexts("All lessons")}, {}));
+    source.scenario = opening;
+    const SiteNavigation navigation{.index = "index.html",
+                                    .positionLabel = translations.pageTexts("All lessons"),
+                                    .playground = &*playground};
+    return put(folder / pageOfPlayground(protocol), linkedPage(source, navigation, {}));
 }
 
 } // namespace
+
+std::string pageOfRun(const std::filesystem::path& resources, std::string_view session,
+                      const std::string& protocol)
+{
+    const auto scenarios = resources / "scenarios";
+    const auto firstLine = session.substr(0, session.find('\n'));
+    for (const auto& folder : {scenarios, resources / lessons::puzzleFolderName}) {
+        for (const auto& entry : session::loadLibrary(folder)) {
+            if (entry.protocol == protocol && firstLine == "# " + entry.title) {
+                return pageOfLesson(entry.file, scenarios).generic_string();
+            }
+        }
+    }
+    return pageOfPlayground(protocol);
+}
 
 Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem::path& folder,
                               const Progress& progress)

@@ -22,8 +22,14 @@ struct SiteOptions
 
 /// Writes index.html, and PATH/LESSON.html for each scenario, into the folder. Creates the folder
 /// if it is missing, and keeps other files in it. A playable site also has engines/PROTOCOL.js and
-/// playground-PROTOCOL.html. Returns the number of pages with lessons.
+/// playground-PROTOCOL.html, and with the shipped lessons it has the puzzles. Returns the number
+/// of pages with lessons.
 Result<std::size_t> writeSite(const SiteOptions&, const std::filesystem::path& folder,
                               const Progress&);
+
+/// Returns the page of the shipped site that opens a session: that of the lesson or puzzle with the
+/// same title, or else the protocol's playground.
+std::string pageOfRun(const std::filesystem::path& resources, std::string_view session,
+                      const std::string& protocol);
 
 } // namespace lightcone::web

@@ -5405,6 +5405,45 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::LinkCommands</name>
+    <message>
+        <source>Copy a link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>Site for links…</source>
+        <translation>链接所用的站点…</translation>
+    </message>
+    <message>
+        <source>Copied a link that opens this run at %1.</source>
+        <translation>已复制链接，它会在 %1 打开这次运行。</translation>
+    </message>
+    <message>
+        <source>A link needs a site with Lightcone&apos;s playable pages. Without a site, you can export this run as one file that opens in a browser.</source>
+        <translation>链接需要一个放有 Lightcone 可操作网页的站点。如果没有站点，可以把这次运行导出为一个文件，在浏览器中打开。</translation>
+    </message>
+    <message>
+        <source>Export a playable page…</source>
+        <translation>导出可操作的网页…</translation>
+    </message>
+    <message>
+        <source>Enter the site&apos;s address…</source>
+        <translation>输入站点地址…</translation>
+    </message>
+    <message>
+        <source>Address of the site, such as https://example.org/course:</source>
+        <translation>站点地址，例如 https://example.org/course：</translation>
+    </message>
+    <message>
+        <source>Site for links</source>
+        <translation>链接所用的站点</translation>
+    </message>
+    <message>
+        <source>Expected an address that begins with https://, http:// or file:///, and has no space, ? or #:</source>
+        <translation>地址应以 https://、http:// 或 file:/// 开头，且不含空格、? 或 #：</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::LiveCommands</name>
     <message>
         <source>File</source>
@@ -6073,6 +6112,10 @@
     <message>
         <source>screenshot, image</source>
         <translation>截图, screenshot</translation>
+    </message>
+    <message>
+        <source>share, URL</source>
+        <translation>分享, 网址</translation>
     </message>
     <message>
         <source>comment, annotate, bookmark</source>
@@ -8481,38 +8524,6 @@
     <message>
         <source>Duplicate</source>
         <translation>复制</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Lose</source>
-        <translation>任其丢失</translation>
-    </message>
-    <message>
-        <source>Deliver</source>
-        <translation>投递</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>开始</translation>
-    </message>
-    <message>
-        <source>Finish</source>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>Send</source>
-        <translation>发送</translation>
-    </message>
-    <message>
-        <source>Fire</source>
-        <translation>触发</translation>
     </message>
     <message>
         <source>Drop</source>

@@ -5,7 +5,7 @@
  * @typedef {[tag: string, text: string, ...numbers: number[]]} Shape
  * @typedef {{number: number, place: number[], scale: number, label: string, shapes: Shape[]}} Drawn
  * @typedef {{kind: string, text: string, input: string, on: boolean | null, enabled: boolean,
- *            label: string, value: string, options: string[][]}} Block
+ *            label: string, value: string, options: string[][], key: string, color: number}} Block
  * @typedef {{failure?: string, pictures: Drawn[], parts?: Record<string, Block[]>, mode: string,
  *            step: number, progress: string, menuAt: number[], clock: string, needsTime: boolean,
  *            leave?: boolean, link?: string, work?: string, file?: {name: string, text: string}}} Frame
@@ -136,12 +136,14 @@ function readTheme() {
 
 // Texts and controls
 
+let isTouched = false; // by the last pointer
+
 /** @param {Block} block @returns {HTMLElement} */
 function create({kind, input}) {
     const tags = {
         list: "select", field: "input", slider: "input", file: "button", heading: "h2", costs: "table",
     };
-    const made = document.createElement(Reflect.get(tags, kind) ?? (input ? "button" : "p"));
+    const made = document.createElement(Reflect.get(tags, kind.split(" ")[0]) ?? (input ? "button" : "p"));
     if (made instanceof HTMLSelectElement) {
         made.onchange = () => {
             send(`${input} ${made.value}`);
@@ -162,18 +164,27 @@ function create({kind, input}) {
     } else if (kind === "file") {
         made.onclick = () => element("file").click();
     } else if (input) {
-        made.onclick = () => void (made.getAttribute("aria-disabled") || send(made.dataset.input));
+        made.onclick = ({detail}) => {
+            if (!made.getAttribute("aria-disabled")) {
+                send(made.dataset.input ?? "");
+            }
+            // After a click, Enter and Space belong to the list of choices again.
+            if (detail > 0 && document.body.dataset.mode === "stepping") {
+                made.blur();
+            }
+        };
+        made.ondblclick = () => void (made.matches('.row, .chip') && !isTouched && send("take"));
     }
     return made;
 }
 
 /** @param {HTMLElement} shown @param {Block} block */
-function update(shown, {kind, text, input, on, enabled, label, value, options}) {
+function update(shown, {kind, text, input, on, enabled, label, value, options, key, color}) {
     shown.className = kind;
     const isField = shown instanceof HTMLSelectElement || shown instanceof HTMLInputElement;
     const attributes = {"data-input": input, "aria-pressed": on === null ? "" : String(on), "title": label,
         "aria-disabled": enabled ? "" : "true", "aria-label": isField ? text : label,
-        "aria-keyshortcuts": kind === "choice" ? value : ""};
+        "aria-keyshortcuts": key, "data-value": value};
     for (const [name, content] of Object.entries(attributes)) {
         content ? shown.setAttribute(name, content) : shown.removeAttribute(name);
     }
@@ -191,7 +202,8 @@ function update(shown, {kind, text, input, on, enabled, label, value, options}) 
         }
     } else {
         shown.textContent = text;
-        shown.style.setProperty("--share", `${value || 0}%`);
+        shown.style.setProperty("--share", `${parseFloat(value) || 0}%`);
+        shown.style.setProperty("--own", `var(--i${color})`);
     }
 }
 
@@ -231,7 +243,9 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     const beginning = () =>
         `${element("notice").textContent} ${element("narration").querySelector(".text")?.textContent}`;
     const verdict = () => element("narration").querySelector(".answer, .wrong, .standing + .bar");
+    const chosen = () => element("choices").querySelector(':is(.row, .chip)[aria-pressed="true"]');
     const [before, hadMenu, hadVerdict] = [beginning(), menu.textContent, verdict()];
+    const chosenBefore = chosen()?.textContent;
     Object.entries(parts).forEach(([name, blocks]) => fillPart(element(name), blocks));
     Object.assign(document.body.dataset, {mode, progress, step});
     if (menu.textContent) {
@@ -242,6 +256,10 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     }
     if (beginning() !== before && (element("notice").textContent || parts.narration)) {
         column.scrollTop = 0;
+    }
+    if (chosenBefore && chosen()?.textContent !== chosenBefore) {
+        element("choices").querySelector(".command")?.scrollIntoView({block: "nearest"});
+        chosen()?.scrollIntoView({block: "nearest"});
     }
     // On a phone, a task's text and buttons fill the column.
     if (verdict() !== hadVerdict && mode === "free") {
@@ -338,10 +356,18 @@ function listenToPointer() {
     /** @type {number[] | undefined} */
     let pressed;
     let drags = false;
-    const pointOf = (/** @type {PointerEvent} */ {clientX, clientY}) => {
+    const pointOf = (/** @type {MouseEvent} */ {clientX, clientY}) => {
         const {left, top} = stage.getBoundingClientRect();
         return [clientX - left, clientY - top].map(Math.round);
     };
+    addEventListener("pointerdown", ({pointerType}) => (isTouched = pointerType === "touch"));
+    stage.addEventListener("wheel", (event) => {
+        if (event.target instanceof HTMLCanvasElement) {
+            event.preventDefault();
+            send(event.ctrlKey ? `zoom ${-Math.sign(event.deltaY)}`
+                : `scroll ${pointOf(event).join(" ")} ${Math.round(event.deltaX + event.deltaY)} 0`);
+        }
+    }, {passive: false});
     stage.onpointerdown = (event) => {
         if (event.isPrimary && event.button === 0 && event.target instanceof HTMLCanvasElement) {
             [pressed, drags] = [pointOf(event), false];
@@ -358,7 +384,7 @@ function listenToPointer() {
     // A tap waits for its click, which would otherwise fall on the menu that it has opened.
     stage.onclick = (event) => {
         if (!drags && event.target instanceof HTMLCanvasElement) {
-            send(`tap ${pointOf(/** @type {PointerEvent} */ (event)).join(" ")}`);
+            send(`tap ${pointOf(event).join(" ")}`);
         }
     };
     stage.onpointerup = stage.onpointercancel = (event) => {
@@ -376,6 +402,21 @@ function inputsOfWork() {
     return knownWork && knownWork !== before ? [`work ${knownWork}`] : [];
 }
 
+/** Passes a key on, unless the focused control or the browser needs it. @param {KeyboardEvent} event */
+function passKey(event) {
+    const name = event.key === " " ? "Space" : event.key.length === 1 ? event.key.toLowerCase() : event.key;
+    const shifts = event.shiftKey && /^([a-z]|Arrow.*)$/.test(name);
+    const key = `${event.ctrlKey || event.metaKey ? "Ctrl+" : ""}${shifts ? "Shift+" : ""}${name}`;
+    const owner = /Space|Enter/.test(key) ? "button, a, input, select" : "input, select";
+    const isTaken = key !== "Escape" && event.target instanceof Element && event.target.matches(owner);
+    const always = /^(Ctrl\+(Shift\+)?[zy]|(Shift\+)?(Arrow(Left|Right)|[a-z])|Page.*|Home|End|Space|Escape|[\d+-])$/;
+    const hasList = /stepping|review/.test(document.body.dataset.mode ?? "");
+    if ((always.test(key) || (hasList && /^(Arrow(Up|Down)|Enter)$/.test(key))) && !isTaken && !event.altKey) {
+        event.preventDefault();
+        send(`key ${key}`);
+    }
+}
+
 function listen() {
     listenToPointer();
     // Another tab may have gone on meanwhile.
@@ -385,16 +426,7 @@ function listen() {
             send(`step ${location.hash.slice(1)}`);
         }
     }));
-    addEventListener("keydown", (event) => {
-        const key = event.key === " " ? "Space" : event.key;
-        const owner = key === "Space" ? "button, a, input, select" : "input, select";
-        const isTaken = key !== "Escape" && event.target instanceof Element && event.target.matches(owner);
-        if (/^(Arrow(Left|Right)|Page.*|Home|End|Space|Escape|[\da-iA-I])$/.test(key) && !isTaken
-            && !event.altKey && !event.ctrlKey && !event.metaKey) {
-            event.preventDefault();
-            send(`key ${key}`);
-        }
-    });
+    addEventListener("keydown", passKey);
     addEventListener("hashchange", async () => send(await inputOfAddress()));
     const chooser = /** @type {HTMLInputElement} */ (element("file"));
     chooser.onchange = () => {

@@ -132,10 +132,11 @@ export class Browser {
         }
     }
 
-    async press(key) {
+    /** `modifiers` is the sum of 2 for Ctrl and 8 for Shift. */
+    async press(key, modifiers = 0) {
         const windowsVirtualKeyCode = {Tab: 9, Enter: 13}[key];
         const text = key === "Enter" ? "\r" : undefined;
-        await this.send("Input.dispatchKeyEvent", {type: "keyDown", key, text, windowsVirtualKeyCode});
+        await this.send("Input.dispatchKeyEvent", {type: "keyDown", key, text, modifiers, windowsVirtualKeyCode});
     }
 
     async screenshot() {

@@ -6,35 +6,10 @@ import {spawnSync} from "node:child_process";
 import {readFileSync, readdirSync} from "node:fs";
 import {join} from "node:path";
 import {fileURLToPath} from "node:url";
-import {deflateSync} from "node:zlib";
+import {engineOf} from "./engine.mjs";
 
 const resources = fileURLToPath(new URL("../../resources", import.meta.url));
 const [cli, engines] = process.argv.slice(2);
-
-/** Encodes the bytes as a playable page stores its engine. */
-function toBase85(bytes) {
-    const padding = -bytes.length & 3;
-    const padded = Buffer.concat([bytes, Buffer.alloc(padding)]);
-    const digits = Buffer.alloc(padded.length / 4 * 5);
-    for (let i = 0; i < digits.length; ++i) {
-        digits[i] = 40 + Math.floor(padded.readUInt32BE(4 * Math.floor(i / 5)) / 85 ** (4 - i % 5)) % 85;
-    }
-    return digits.toString("latin1", 0, digits.length - padding).replaceAll("<", "!").replaceAll("\\", "#");
-}
-
-/** The page's own worker. Returns a function that makes one call. */
-async function engineOf(protocol) {
-    let answer;
-    const worker = {DecompressionStream, postMessage: ({json}) => (answer = JSON.parse(json))};
-    new Function("self", readFileSync(join(resources, "web/engine.js"), "utf8"))(worker);
-    const packed = toBase85(deflateSync(readFileSync(join(engines, `${protocol}.wasm`)), {level: 1}));
-    await worker.onmessage({data: {packed, calls: []}});
-    assert.deepEqual(answer, {});
-    return async (...call) => {
-        await worker.onmessage({data: {calls: [call]}});
-        return answer;
-    };
-}
 
 const scenarios = join(resources, "scenarios");
 const lessons = readdirSync(scenarios, {withFileTypes: true}).filter((each) => each.isDirectory())
@@ -46,7 +21,7 @@ const protocols = readdirSync(join(resources, "../engine/protocols"), {withFileT
 
 let count = 0;
 for (const protocol of protocols) {
-    const call = await engineOf(protocol);
+    const call = await engineOf(engines, protocol);
     for (const {file, text} of lessons.filter((each) => each.text.match(/^cluster (\w+)/m)[1] === protocol)) {
         const native = spawnSync(cli, ["run", file], {encoding: "utf8"}).stdout.match(/trace (\w{16})\s*$/)[1];
         assert.deepEqual(await call("hashOfTrace", text), {hash: native}, file);

@@ -110,13 +110,69 @@ export class Reader {
         await this.reaches(texts.length + 1);
     }
 
-    /** The text of the file that Save gives the browser. */
-    async savedSession() {
+    /** Selects an entry of a list. */
+    async pick(selector, value) {
+        await this.browser.ask((where, wanted) => {
+            const list = document.querySelector(where);
+            list.value = [...list.options].find((each) => each.value === wanted || each.text === wanted).value;
+            list.dispatchEvent(new Event("change"));
+        }, selector, value);
+        await this.settle();
+    }
+
+    /** Waits until the engine has answered every input, and has no previews left to compute. */
+    async rest() {
+        await this.settle();
+        await this.browser.until(() => !document.body.matches(".waiting"));
+    }
+
+    /** The input of the row for a choice that is written as in a solution. */
+    rowOf(line) {
+        return this.browser.ask((wanted) => {
+            const [, message, number] = wanted.match(/^deliver (.*?)(?: number (\d+))?$/) ?? [];
+            const idOf = ({dataset}) => Number(dataset.value.split("#")[1]);
+            const rows = [...document.querySelectorAll("#choices :is(.row, .chip)[data-value]")];
+            const withoutEnds = (text) => text.replace(/ (from|to) \w+/g, "");
+            const found = message
+                ? rows.filter(({dataset}) => dataset.value.startsWith(`${message} #`))
+                    .sort((a, b) => idOf(a) - idOf(b))[(number ?? 1) - 1]
+                : rows.find(({dataset}) => dataset.value === wanted)
+                    ?? rows.find(({dataset}) => withoutEnds(dataset.value) === withoutEnds(wanted));
+            return found?.dataset.input;
+        }, line);
+    }
+
+    /** Takes a choice that is written as in a solution, with the page's own controls. */
+    async choose(line) {
+        let row = await this.rowOf(line);
+        for (const unfolds of ['[data-input="bundle"][aria-pressed="false"]', '[data-input="moreRows"]']) {
+            if (!row && await this.browser.ask((wanted) => Boolean(document.querySelector(wanted)), unfolds)) {
+                await this.browser.click(unfolds);
+                await this.rest();
+                row = await this.rowOf(line);
+            }
+        }
+        const [, node] = line.match(/^(?:crash|restart) n(\d+)$/) ?? [];
+        if (row) {
+            await this.click(row);
+            await this.rest();
+            await this.browser.click("#choices .command.first");
+        } else {
+            assert.ok(node, `${line} is not among\n${await this.browser.ask(() => document.querySelector("#choices").innerText)}`);
+            await this.click(`select ${node}`);
+            await this.click(`act ${line}`);
+        }
+        await this.rest();
+    }
+
+    /** The text of the file that Save, or another action, gives the browser. */
+    async savedSession(save = () => this.click("save")) {
         await this.browser.ask(() => {
             const usual = URL.createObjectURL;
+            window.saved = undefined;
             URL.createObjectURL = (blob) => usual(window.saved = blob);
         });
-        await this.click("save");
+        await save();
         await this.browser.until(() => Boolean(window.saved));
         return this.browser.ask(() => window.saved.text());
     }

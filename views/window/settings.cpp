@@ -123,6 +123,17 @@ void Settings::setLanguage(const QString& language)
     m_settings.setValue(QStringLiteral("look/language"), language);
 }
 
+QString Settings::site() const
+{
+    return m_settings.value(QStringLiteral("links/site"), qEnvironmentVariable("LIGHTCONE_SITE"))
+        .toString();
+}
+
+void Settings::setSite(const QString& address)
+{
+    m_settings.setValue(QStringLiteral("links/site"), address);
+}
+
 QString Settings::placement(const QString& protocol) const
 {
     return m_settings.value(QStringLiteral("placement/") + protocol).toString();

@@ -42,6 +42,10 @@ public:
     [[nodiscard]] QString language() const;
     void setLanguage(const QString& language);
 
+    /// The address of the playable site that links open; empty if there is none.
+    [[nodiscard]] QString site() const;
+    void setSite(const QString& address);
+
     /// Returns at most ten recent files, newest first. Missing files are left out.
     [[nodiscard]] QStringList recent() const;
     void addRecent(const QString& path);

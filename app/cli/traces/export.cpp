@@ -17,6 +17,7 @@
 #include "engine/session/saving/session_metadata.h"
 #include "engine/trace/formats/format.h"
 #include "engine/trace/formats/writers.h"
+#include "engine/web/link.h"
 #include "engine/web/page.h"
 #include "engine/web/playable.h"
 #include "engine/web/report.h"
@@ -26,6 +27,7 @@
 
 #include <boost/program_options/value_semantic.hpp>
 
+#include <cstdlib>
 #include <fmt/format.h>
 #include <fstream>
 #include <iostream>
@@ -41,7 +43,7 @@ std::string formatNames()
     for (const auto& format : trace::formats::formats()) {
         names += std::string(format.name) + ", ";
     }
-    return names + "svg, html, report, scenario";
+    return names + "svg, html, report, scenario, link";
 }
 
 /// The format that a file's extension names. ".json" is our own, although Chrome's has it too.
@@ -96,6 +98,30 @@ void checkOptionsOfFigure(const Options& given)
                                own, other));
         }
     }
+}
+
+std::string siteOf(const Options& given)
+{
+    const auto* fromEnvironment = std::getenv("LIGHTCONE_SITE"); // NOLINT(concurrency-mt-unsafe)
+    return given.find("site").value_or(fromEnvironment != nullptr ? fromEnvironment : "");
+}
+
+void checkOptionsOfLink(const Options& given)
+{
+    if (given.find("to") != "link") {
+        if (given.has("site")) {
+            refuse("--site needs --to link");
+        }
+        return;
+    }
+    if (given.has("where") || given.has("from")) {
+        refuse("--to link has the whole run, so it cannot be combined with --where or --from");
+    }
+    if (siteOf(given).empty()) {
+        refuse("--to link needs the address of a playable site in --site or LIGHTCONE_SITE; "
+               "without a site, write a file with --to html --play");
+    }
+    required(web::siteAddressOf(siteOf(given)));
 }
 
 /// An option that would have no effect is an error.
@@ -284,6 +310,22 @@ void writeScenario(std::ostream& out, const std::string& text, const Options& gi
                 : text);
 }
 
+/// The link opens at --until, or else where the session was saved.
+void writeLink(std::ostream& out, const trace::Trace& trace, const Options& given)
+{
+    auto text = trace.about().scenario;
+    if (session::readMetadata(text).fingerprints.empty()) {
+        text = session::withMetadata(text, session::metadataOf(trace, {}, EventId(trace.size())));
+    }
+    if (given.has("until")) {
+        trace::formats::ExportRange excerpt;
+        excerpt.trace = &trace;
+        limitToTimes(excerpt, given);
+        text = session::withOpeningEvent(text, trace, excerpt.last);
+    }
+    out << required(web::linkTo({siteOf(given), resources(), text})) << '\n';
+}
+
 /// A page of a run that went wrong is still written, because it can show why.
 void warnOfLesson(const session::Recording& recording)
 {
@@ -306,6 +348,10 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
     }
     if (name == "scenario") {
         writeScenario(out, recording.trace->about().scenario, given);
+        return {};
+    }
+    if (name == "link") {
+        writeLink(out, *recording.trace, given);
         return {};
     }
     const auto* format = trace::formats::findFormat(name);
@@ -368,7 +414,9 @@ int exportTrace(const Arguments& arguments)
                                        "the language of html and svg: en or zh_CN")(
         "course", "html for all shipped lessons, or for those in the folder FILE; -o is a folder")(
         "no-solutions", "html and scenario without the solutions of tasks")(
-        "play", "interactive html: the page runs the simulator");
+        "play", "interactive html: the page runs the simulator")(
+        "site", options::value<std::string>(),
+        "the address of the playable site that a link opens; default: LIGHTCONE_SITE");
     given.add()("axis", options::value<std::string>(),
                 "the axis of the svg timeline: steps or time; default: steps if the run is short");
     given.add()("request", options::value<std::string>(),
@@ -395,6 +443,7 @@ int exportTrace(const Arguments& arguments)
                       : ""));
     }
     checkOptions(given);
+    checkOptionsOfLink(given);
     if (given.has("course")) {
         return writeCourse(given);
     }

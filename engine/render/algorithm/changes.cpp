@@ -1,6 +1,7 @@
 #include "engine/render/algorithm/changes.h"
 
 #include "engine/describe/diff.h"
+#include "engine/describe/text.h"
 #include "engine/render/algorithm/explanation.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/trace/duration_text.h"
@@ -35,13 +36,19 @@ std::optional<std::string> roundedText(const describe::Value& value)
     }
 }
 
+std::string readableText(const describe::Value& value, const trace::RunInfo& about,
+                         const Vocabulary& vocabulary)
+{
+    const auto text =
+        roundedText(value.held()).value_or(valueDisplayText(value, about, vocabulary));
+    return text.empty() ? vocabulary.translate("none") : text;
+}
+
 std::string changeText(const describe::Change& change, const trace::RunInfo& about,
                        const Vocabulary& vocabulary)
 {
     const auto shown = [&](const describe::Value& value) {
-        const auto text =
-            roundedText(value.held()).value_or(valueDisplayText(value, about, vocabulary));
-        return text.empty() ? vocabulary.translate("none") : text;
+        return readableText(value, about, vocabulary);
     };
     return !change.before.exists() ? "+ " + shown(change.after)
         : !change.after.exists()   ? "− " + shown(change.before)
@@ -92,7 +99,41 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
     return telling.empty() || all.size() <= maxChangesOfField ? all : telling;
 }
 
+std::vector<describe::FieldShape> fieldsByImportance(const describe::Value& record)
+{
+    auto fields = record.shape()->fields;
+    std::stable_partition(fields.begin(), fields.end(), [](const auto& field) {
+        return field.facet != describe::Facet::None && field.facet != describe::Facet::Detail;
+    });
+    return fields;
+}
+
 } // namespace
+
+std::vector<FieldText> fieldsOf(const describe::Value& record, const describe::Value& before,
+                                const trace::RunInfo& about, const Vocabulary& vocabulary)
+{
+    if (!record.exists() || record.kind() != describe::ShapeKind::Record) {
+        return {};
+    }
+    std::vector<FieldText> texts;
+    for (const auto& field : fieldsByImportance(record)) {
+        const auto* now = record.find(field.name);
+        const auto* old = before.exists() ? before.find(field.name) : nullptr;
+        if (now == nullptr) {
+            continue;
+        }
+        const bool isChanged = old != nullptr && !(*old == *now);
+        auto text = isPlainValue(*now) || now->children().empty()
+            ? readableText(*now, about, vocabulary)
+            : describe::toText(*now, about.names());
+        if (isChanged && isPlainValue(*old) && isPlainValue(*now)) {
+            text.insert(0, readableText(*old, about, vocabulary) + " → ");
+        }
+        texts.push_back({field.name, std::move(text), isChanged});
+    }
+    return texts;
+}
 
 /// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
 std::string readablePath(const describe::Value& field, std::string_view path,
@@ -124,13 +165,9 @@ std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
     if (!before.exists() || !after.exists() || after.kind() != describe::ShapeKind::Record) {
         return {};
     }
-    auto fields = after.shape()->fields;
-    std::stable_partition(fields.begin(), fields.end(), [](const auto& field) {
-        return field.facet != describe::Facet::None && field.facet != describe::Facet::Detail;
-    });
     std::vector<ExplanationText::Line> lines;
     std::string others;
-    for (const auto& field : fields) {
+    for (const auto& field : fieldsByImportance(after)) {
         const auto* old = before.find(field.name);
         const auto* now = after.find(field.name);
         if (old == nullptr || now == nullptr || *old == *now) {

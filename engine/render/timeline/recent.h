@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/drawing/highlight.h"
-#include "engine/render/timeline/timeline.h"
+#include "engine/render/timeline/steps.h"
 
 namespace lightcone::render {
 
@@ -20,5 +20,13 @@ struct RecentStepsOptions
 
 /// Draws the timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.
 Drawing drawRecentSteps(const TimelineIndex&, const RecentStepsOptions&, const TextMeasure&);
+
+/// Like drawRecentSteps(), but for any part of the run. Steps after the options' `last` are faint.
+StepAxisPicture drawStepsInView(const TimelineIndex&, const RecentStepsOptions&,
+                                const StepAxisView&, const TextMeasure&);
+
+/// Draws all steps up to `last` in wrapped rows. Returns nullopt if the run is too long for that.
+std::optional<Drawing> drawAllSteps(const TimelineIndex&, const RecentStepsOptions&,
+                                    const TextMeasure&);
 
 } // namespace lightcone::render

@@ -10,6 +10,9 @@
 
 namespace lightcone::session {
 
+/// Why an act is refused if AllowedChoices does not allow it.
+constexpr const char* notAllowedInPuzzle = "this puzzle does not allow that action";
+
 /// The choices to which a puzzle restricts manual stepping. Each choice is a single act.
 class AllowedChoices
 {

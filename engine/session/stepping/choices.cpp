@@ -9,6 +9,7 @@
 #include "engine/sim/lines.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -108,6 +109,22 @@ std::vector<Choice> choicesIn(const trace::Trace& trace, const trace::ClusterSta
     }
     std::ranges::stable_sort(choices, {}, &Choice::due);
     return choices;
+}
+
+/// The picture places a message by the share of its travel time that has passed.
+void spreadAlongLinks(std::vector<trace::InFlightMessage>& flights, Instant now)
+{
+    std::map<std::pair<NodeId, NodeId>, int> counts;
+    for (const auto& flight : flights) {
+        ++counts[{flight.from, flight.to}];
+    }
+    auto behind = counts;
+    for (auto& flight : flights) {
+        const std::pair link(flight.from, flight.to);
+        const int position = behind[link]--;
+        flight.sent = now - std::chrono::microseconds(position + 1);
+        flight.due = now + std::chrono::microseconds(counts[link] + 1 - position);
+    }
 }
 
 std::vector<Choice> choicesAt(const BranchPoint& point)

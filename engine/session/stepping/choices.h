@@ -48,6 +48,10 @@ struct Choice
 /// Returns the messages in flight and the armed timers of a state, soonest first.
 std::vector<Choice> choicesIn(const trace::Trace&, const trace::ClusterState&);
 
+/// Changes the times of the messages so that the picture of the nodes spreads them along their
+/// links, the next one in front. In manual stepping, time does not say how far a message has come.
+void spreadAlongLinks(std::vector<trace::InFlightMessage>&, Instant now);
+
 class AllowedChoices;
 
 /// A moment of a branch, from which the run can continue.

@@ -18,7 +18,46 @@ std::optional<std::size_t> indexOfEntry(const ChoiceList& list, Predicate matche
         : std::nullopt;
 }
 
+std::string englishVerbOf(const Choice& choice)
+{
+    using Kind = Choice::Kind;
+    switch (choice.kind) {
+    case Kind::Message:
+        return choice.isLost() ? "Lose" : "Deliver";
+    case Kind::Boot:
+        return "Start";
+    case Kind::Sync:
+        return "Finish";
+    case Kind::Request:
+    case Kind::Arrival:
+        return "Send";
+    case Kind::Crash:
+        return "Crash";
+    case Kind::Restart:
+        return "Restart";
+    default:
+        return "Fire";
+    }
+}
+
 } // namespace
+
+std::optional<StepCommand> stepCommandOfKey(char key, bool hasShift)
+{
+    static const std::map<std::pair<char, bool>, StepCommand> commands{
+        {{'\n', true}, StepCommand::DeliverGroup}, {{'D', true}, StepCommand::DropGroup},
+        {{'D', false}, StepCommand::Drop},         {{'U', false}, StepCommand::Duplicate},
+        {{'L', false}, StepCommand::Delay},        {{'H', false}, StepCommand::Hold},
+        {{'A', false}, StepCommand::DeliverAll}};
+    const auto found = commands.find({key, hasShift});
+    return found != commands.end() ? std::optional(found->second) : std::nullopt;
+}
+
+std::string verbOfChoice(const Choice& choice, const render::Vocabulary& vocabulary)
+{
+    const auto verb = englishVerbOf(choice);
+    return vocabulary.phrases ? vocabulary.phrases->find("menu/" + verb).value_or(verb) : verb;
+}
 
 SteppingMoment steppingMomentAt(const BranchPoint& point, const StopRules& rules,
                                 const render::Vocabulary& vocabulary)

@@ -20,6 +20,12 @@ enum class StepCommand : std::uint8_t {
     DeliverAll,
 };
 
+/// Returns the command of a key. `key` is an upper-case letter, or '\n' for Enter.
+std::optional<StepCommand> stepCommandOfKey(char key, bool hasShift);
+
+/// Returns the label of StepCommand::Take for a choice: "Deliver" or "Fire".
+std::string verbOfChoice(const Choice&, const render::Vocabulary&);
+
 /// All that manual stepping shows for one moment, except the previews.
 struct SteppingMoment
 {

@@ -19,13 +19,14 @@ std::string toJson(const UiBlocks& blocks)
                                    jsonText(text));
         }
         json += fmt::format(R"({}{{"kind":"{}","text":{},"input":{},"on":{},"enabled":{},)"
-                            R"("label":{},"value":{},"options":[{}]}})",
+                            R"("label":{},"value":{},"options":[{}],"key":{},"color":{}}})",
                             json.empty() ? "" : ",", block.kind, jsonText(block.text),
                             jsonText(block.input),
                             !block.isOn       ? "null"
                                 : *block.isOn ? "true"
                                               : "false",
-                            block.isEnabled, jsonText(block.label), jsonText(block.value), options);
+                            block.isEnabled, jsonText(block.label), jsonText(block.value), options,
+                            jsonText(block.key), static_cast<int>(block.color));
     }
     return "[" + json + "]";
 }

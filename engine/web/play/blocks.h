@@ -1,5 +1,7 @@
 #pragma once
 
+#include "engine/render/drawing/drawing.h"
+
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,6 +19,8 @@ struct UiBlock
     std::string label{}; ///< for screen readers, if the text is a symbol
     std::string value{}; ///< of a field, a slider or a list; the percentage of a bar
     std::vector<std::pair<std::string, std::string>> options{}; ///< of a list: value and text
+    std::string key{}; ///< the keyboard key that chooses the block
+    render::ColorRole color = render::ColorRole::Text; ///< of a group's title
 };
 
 using UiBlocks = std::vector<UiBlock>;

@@ -2,9 +2,7 @@
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/incidents/incident_text.h"
-#include "engine/lessons/node_menu.h"
-#include "engine/render/algorithm/explanation.h"
-#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/topology/offers.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/web/play/page_state.h"
 
@@ -15,8 +13,6 @@
 namespace lightcone::web {
 
 namespace {
-
-using render::HitTarget;
 
 constexpr std::size_t maxListedEpisodes = 30;
 
@@ -34,11 +30,18 @@ public:
 
     UiBlocks tools()
     {
-        if (m_page.isFreePlay()) {
+        if (m_page.review) {
+            return {};
+        }
+        if (m_page.isFreePlay() && !m_session.isInPuzzle()) {
             addPresent();
+            addModes();
             addNodes();
             addRequests();
             addTime();
+        }
+        if (m_page.isFreePlay()) {
+            addPictures();
         }
         if (m_page.isFreePlay() || m_page.machine().hasEnded()) {
             addKeeping();
@@ -51,55 +54,7 @@ public:
         return std::move(m_blocks);
     }
 
-    UiBlocks menu()
-    {
-        const auto& selected = m_page.selected;
-        if (selected.kind == HitTarget::Kind::Node) {
-            addNodeMenu(selected.node);
-        } else if (selected.kind == HitTarget::Kind::Wall) {
-            m_blocks.push_back({"name", m_page.pageText("Partition")});
-            offer(m_page.pageText("Heal all links"), "heal");
-        } else if (selected.kind == HitTarget::Kind::Link
-                   || selected.kind == HitTarget::Kind::Flight) {
-            addLinkMenu(selected);
-        }
-        if (!m_blocks.empty()) {
-            m_blocks.push_back({"close", "✕", "select 0", {}, true, m_page.pageText("Close")});
-        }
-        return std::move(m_blocks);
-    }
-
 private:
-    /// In the past, only the act itself tells whether it is possible.
-    [[nodiscard]] bool isPossible(const std::string& line) const
-    {
-        const auto view = m_session.view().current();
-        return m_session.cursor().event.value < m_session.branch().events
-            ? view->normalizeAct(line).has_value()
-            : !view->whyNot(line);
-    }
-
-    void offer(std::string text, const std::string& line)
-    {
-        if (isPossible(line)) {
-            m_blocks.push_back({"button", std::move(text), "act " + line});
-        }
-    }
-
-    /// As buttons, or as the options of a list.
-    void offer(faults::actions::MenuSection group, const faults::actions::MenuTarget& target,
-               UiBlock* list = nullptr)
-    {
-        for (const auto& each : menuActions(group, target, faults::actions::Frontend::Page,
-                                            m_page.translations.pictures.phrases.get())) {
-            if (list != nullptr) {
-                list->options.emplace_back(each.line, each.label);
-            } else {
-                offer(each.label, each.line);
-            }
-        }
-    }
-
     /// Both have a fixed height, so that the buttons below them stay in their places.
     void addPresent()
     {
@@ -126,6 +81,44 @@ private:
                                         fmt::join(newest.lines, " "))});
     }
 
+    void addModes()
+    {
+        for (std::size_t i = 0; const auto& field : m_page.variants.fields) {
+            UiBlock list{.kind = "list wide",
+                         .text = field.label,
+                         .input = fmt::format("variant {}", i++),
+                         .value = std::to_string(field.chosen)};
+            for (const auto& option : field.options) {
+                list.options.emplace_back(std::to_string(list.options.size()), option);
+            }
+            m_blocks.push_back(std::move(list));
+        }
+        m_blocks.push_back(
+            {"button", m_page.pageText("Manual stepping"), "manual", m_page.isStepping()});
+        if (m_page.isStepping()) {
+            m_blocks.push_back({"button", m_page.pageText("Show disk syncs"), "syncs",
+                                m_session.stopRules().stepping == session::Stepping::ShowsSyncs});
+        }
+        m_blocks.push_back({"heading", m_page.pageText("Nodes")});
+    }
+
+    void addPictures()
+    {
+        m_blocks.push_back({"heading", m_page.pageText("Diagram")});
+        m_blocks.push_back({"button", "−", "zoom -1", {}, true, m_page.pageText("Zoom out")});
+        m_blocks.push_back({"button", "+", "zoom 1", {}, true, m_page.pageText("Zoom in")});
+    }
+
+    void addFigures()
+    {
+        UiBlock figures{.kind = "list", .text = m_page.pageText("Save as SVG…"), .input = "svg"};
+        for (const auto picture : m_page.stage.savablePictures()) {
+            figures.options.emplace_back(std::to_string(static_cast<int>(picture)),
+                                         m_page.stage.nameOf(picture));
+        }
+        m_blocks.push_back(std::move(figures));
+    }
+
     /// The keyboard's way to a node, and the only one while the stage has no cards.
     void addNodes()
     {
@@ -143,10 +136,13 @@ private:
     void addRequests()
     {
         m_blocks.push_back({"heading", m_page.pageText("Requests")});
-        m_blocks.push_back({"button", m_page.pageText("Traffic"), "traffic", m_page.hasTraffic});
+        if (!m_page.isStepping()) {
+            m_blocks.push_back(
+                {"button", m_page.pageText("Traffic"), "traffic", m_page.hasTraffic});
+        }
         UiBlock samples{.kind = "list", .text = m_page.pageText("Send a request…"), .input = "act"};
-        for (const auto& request : m_about.card.requests) {
-            samples.options.emplace_back("request " + request.sample, request.sample);
+        for (const auto& sample : render::requestSamplesOf(m_about)) {
+            samples.options.emplace_back(render::requestLineOf(m_about, *m_state, sample), sample);
         }
         m_blocks.push_back(std::move(samples));
         m_blocks.push_back(
@@ -157,6 +153,11 @@ private:
 
     void addTime()
     {
+        const UiBlock redo{"button", m_page.pageText("Redo"), "redo", {}, m_session.view().canRedo};
+        if (m_page.isStepping()) {
+            m_blocks.push_back(redo);
+            return;
+        }
         m_blocks.push_back({"heading", m_page.pageText("Time")});
         const auto whole = m_session.end().instant.time_since_epoch();
         const auto part = m_session.cursor().instant.time_since_epoch();
@@ -174,8 +175,7 @@ private:
                                         {"2", m_page.pageText("10 times slower")},
                                         {"3", m_page.pageText("Real time")}}});
         m_blocks.push_back({"button", m_page.pageText("Skip 1 s"), "skip"});
-        m_blocks.push_back(
-            {"button", m_page.pageText("Redo"), "redo", {}, m_session.view().canRedo});
+        m_blocks.push_back(redo);
     }
 
     void addEpisodes()
@@ -244,6 +244,7 @@ private:
         m_blocks.push_back({"button", m_page.pageText("Copy a link"), "share"});
         m_blocks.push_back({"button", m_page.pageText("Save the session"), "save"});
         m_blocks.push_back({"file", m_page.pageText("Open a session"), "open"});
+        addFigures();
         m_blocks.push_back({"button", m_page.pageText("From the start"), "restart"});
         if (m_page.isLesson()) {
             m_blocks.push_back(
@@ -257,85 +258,6 @@ private:
                                 .text = m_page.pageText("Start with other settings"),
                                 .input = "settings",
                                 .value = toText(m_page.lesson.cluster.settings)});
-        }
-    }
-
-    void addNodeMenu(NodeId node)
-    {
-        using Kind = lessons::MenuGroup::Kind;
-        if (m_state->node(node) == nullptr || isClient(node)) {
-            return;
-        }
-        m_blocks.push_back({"name", m_page.nameOf(node)});
-        UiBlock more{.kind = "list", .text = m_page.pageText("More…"), .input = "act"};
-        for (const auto& group :
-             lessons::nodeMenuOf(m_about, *m_state, node, m_page.stage.vocabulary())) {
-            for (const auto& [line, label] : group.acts) {
-                if (group.kind == Kind::Bar) {
-                    offer(label, line);
-                } else if (group.kind != Kind::Life && isPossible(line)) {
-                    more.options.emplace_back(
-                        line, group.title.empty() ? label : group.title + " ▸ " + label);
-                }
-            }
-        }
-        m_blocks.push_back(std::move(more));
-        const auto& own = *m_state->node(node);
-        if (tells() && own.life == trace::Life::Up && own.lastStep) {
-            const auto account = explainStep(accountSource(), own.lastStep);
-            m_blocks.push_back({"note", account.title});
-            addAccount(account);
-        }
-    }
-
-    /// Not while the run plays, and not beside a lesson, which has words of its own.
-    [[nodiscard]] bool tells() const
-    {
-        return !m_session.isPlaying() && !m_page.stage.vocabulary().staging
-            && !m_about.card.pictures.algorithm.empty();
-    }
-
-    [[nodiscard]] render::ExplanationContext accountSource() const
-    {
-        const auto& branch = m_session.branch();
-        return {*branch.trace, branch.states.get(), m_session.end().event,
-                m_page.stage.vocabulary()};
-    }
-
-    /// A menu has room for one line of each of the main parts.
-    void addAccount(const render::ExplanationText& account)
-    {
-        for (const auto part : {render::ExplanationText::Section::Summary,
-                                render::ExplanationText::Section::DeliveryOutcome}) {
-            const auto line =
-                std::ranges::find(account.lines, part, &render::ExplanationText::Line::part);
-            if (line != account.lines.end()) {
-                m_blocks.push_back({"note", line->head + line->text});
-            }
-        }
-    }
-
-    void addLinkMenu(const HitTarget& link)
-    {
-        if (!link.node || !link.peer) {
-            return;
-        }
-        const auto from = m_about.nameOf(link.node);
-        const auto to = m_about.nameOf(link.peer);
-        m_blocks.push_back({"name", m_page.nameOf(link.node) + " – " + m_page.nameOf(link.peer)});
-        lessons::isCut(*m_state, link.node, link.peer)
-            ? offer(m_page.pageText("Heal"), "heal " + from + " " + to)
-            : offer(m_page.pageText("Cut"), "cut " + from + " " + to);
-        if (link.kind == HitTarget::Kind::Flight) {
-            offer(faults::actions::MenuSection::Message, {fmt::format("#{}", link.event.value)});
-        }
-        UiBlock more{.kind = "list", .text = m_page.pageText("More…"), .input = "act"};
-        offer(faults::actions::MenuSection::Link, {from + " " + to}, &more);
-        m_blocks.push_back(std::move(more));
-        if (tells() && link.event <= m_session.end().event) {
-            if (const auto message = render::sendEventOf(*m_session.branch().trace, link.event)) {
-                addAccount(explainMessage(accountSource(), message));
-            }
         }
     }
 
@@ -354,25 +276,19 @@ UiBlocks toolsOf(const PageState& page)
     return FreePlayControls(page).tools();
 }
 
-UiBlocks menuOf(const PageState& page)
-{
-    return FreePlayControls(page).menu();
-}
-
 UiBlocks tabsOf(const PageState& page)
 {
     const auto& tabs = page.stage.tabs();
-    if (tabs.empty()) {
+    if (tabs.empty() || page.review) {
         return {};
     }
     const auto chosen = page.choices.tab;
-    const std::array names{page.pageText("Nodes"), page.pageText("Data"),
-                           page.pageText("Messages")};
     UiBlocks blocks{{"tab", page.pageText("Overview"), "tab",
                      !chosen || std::ranges::count(tabs, *chosen) == 0}};
     for (const auto each : tabs) {
         const auto number = static_cast<std::size_t>(each);
-        blocks.push_back({"tab", names.at(number), fmt::format("tab {}", number), chosen == each});
+        blocks.push_back(
+            {"tab", page.stage.nameOf(each), fmt::format("tab {}", number), chosen == each});
     }
     return blocks;
 }

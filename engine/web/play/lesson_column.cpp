@@ -49,15 +49,48 @@ lessons::SidebarContext hostOf(const PageState& page)
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.translations.translate(text));
     }
-    if (page.machine().attempt().task) { // it names no act, because the task may forbid it
+    host.mistake =
+        page.mistake ? &page.session->runInfo().card.mistakes.at(*page.mistake) : nullptr;
+    if (page.isStepping()) { // The list of choices shows how to act.
+        host.plays = false;
+    } else if (page.machine().attempt().task) { // it names no act, because the task may forbid it
         host.howToAct = page.pageText("Choose a node or a link to see what you can do to it.");
     } else if (page.isFreePlay() && !page.session->view().canUndo) {
         host.howToAct = page.pageText("Choose a node to crash it, or a link to cut it. Drag a line "
                                       "between the nodes to split the network.");
     }
-    host.mistake =
-        page.mistake ? &page.session->runInfo().card.mistakes.at(*page.mistake) : nullptr;
     return host;
+}
+
+std::string labelOfNextPage(const PageState& page)
+{
+    return page.machine().firstPuzzle() ? page.pageText("Next puzzle")
+                                        : page.pageText("Next lesson");
+}
+
+UiBlock footerKey(std::string symbol, std::string label, std::string input, bool isEnabled)
+{
+    return {"key", std::move(symbol), std::move(input), {}, isEnabled, std::move(label)};
+}
+
+UiBlocks steppingFooterOf(const PageState& page)
+{
+    const auto& session = *page.session;
+    const auto& state = page.stepper.state;
+    const bool canTake = !state.linesOf(session::StepCommand::Take).empty();
+    UiBlocks keys{footerKey("‹", page.pageText("Step back"), "stepBack",
+                            session.cursor().event > session.firstStop()),
+                  page.hasSolvedPuzzle()
+                      ? UiBlock{"main", page.pageText("Without the bug"), "review"}
+                      : UiBlock{"main", page.pageText("Take the choice"), "take", {}, canTake},
+                  footerKey("›", page.pageText("Step forward"), "stepOn",
+                            session.cursor().event < session.end().event),
+                  footerKey("↶", page.pageText("Undo"), "undo", session.canUndo())};
+    if (page.isLesson() && !session.isInPuzzle()) {
+        keys.insert(keys.begin(),
+                    footerKey("←", page.pageText("Back to the lesson"), "back", true));
+    }
+    return keys;
 }
 
 /// Those that the lesson's text suggests, unless its run already makes one.
@@ -95,6 +128,9 @@ std::vector<std::string> PageState::answers() const
 std::pair<UiBlocks, UiBlocks> narrationOf(const PageState& page)
 {
     using Kind = lessons::SidebarEntry::Kind;
+    if (page.review) {
+        return {reviewNarrationOf(page), {}};
+    }
     const auto& machine = page.machine();
     const auto column = sidebarOf(machine, hostOf(page));
     UiBlocks blocks;
@@ -108,7 +144,7 @@ std::pair<UiBlocks, UiBlocks> narrationOf(const PageState& page)
             blocks.push_back({.kind = "choice",
                               .text = text,
                               .input = input,
-                              .value = {lessons::keyOfChoice(page.answers(), choice++)}});
+                              .key = {lessons::keyOfChoice(page.answers(), choice++)}});
         } else {
             const bool isPast = kind == Kind::Text && machine.phase() == Phase::Moving;
             const bool closes =
@@ -124,7 +160,7 @@ std::pair<UiBlocks, UiBlocks> narrationOf(const PageState& page)
         blocks.push_back({"button", page.pageText("Save the session"), "save"});
     }
     if (page.hasNext && machine.hasEnded() && !machine.isOnLessonPath()) {
-        blocks.push_back({isSolved ? "button" : "link", page.pageText("Next lesson"), "leave"});
+        blocks.push_back({isSolved ? "button" : "link", labelOfNextPage(page), "leave"});
     }
     return {blocks, closing};
 }
@@ -133,6 +169,9 @@ UiBlocks offersOf(const PageState& page)
 {
     using Kind = lessons::OfferGroup::Kind;
     const auto& trial = page.machine().attempt();
+    if (page.review) {
+        return {};
+    }
     // Free play needs the room for its tools. Back leads to the offers again.
     if (page.isFreePlay() && page.choices.showsEverything && !trial.task && !trial.comparison
         && trial.mode == lessons::AttemptState::Mode::FreePlay && !page.mistake) {
@@ -151,7 +190,7 @@ UiBlocks offersOf(const PageState& page)
         }
         if (group.kind == Kind::Tries) {
             addMistakes(own, page);
-            if (page.hasNext || !page.machine().isOnLessonPath()) {
+            if (page.hasNext || page.machine().awaitedTask() || !page.machine().isOnLessonPath()) {
                 own.push_back({"button", page.pageText("Play freely"), "free"});
             }
         }
@@ -166,9 +205,17 @@ UiBlocks footerOf(const PageState& page)
 {
     const auto& machine = page.machine();
     const auto& session = *page.session;
-    const auto key = [](std::string symbol, std::string label, std::string input, bool isEnabled) {
-        return UiBlock{"key", std::move(symbol), std::move(input), {}, isEnabled, std::move(label)};
-    };
+    const auto key = footerKey;
+    if (page.review) {
+        UiBlocks keys{key("←", page.pageText("Back"), "review", true)};
+        if (page.hasNext) {
+            keys.push_back({"main", labelOfNextPage(page), "leave"});
+        }
+        return keys;
+    }
+    if (page.isStepping()) {
+        return steppingFooterOf(page);
+    }
     if (page.isFreePlay()) {
         const bool plays = session.isPlaying();
         UiBlocks keys{
@@ -176,7 +223,7 @@ UiBlocks footerOf(const PageState& page)
             {"main", plays ? page.pageText("Pause") : page.pageText("Play"),
              plays ? "pause" : "play"},
             key("›", page.pageText("Step forward"), "stepOn", true),
-            key("↶", page.pageText("Undo"), "undo", session.view().canUndo)};
+            key("↶", page.pageText("Undo"), "undo", session.canUndo())};
         if (page.isLesson()) {
             keys.insert(keys.begin(), key("←", page.pageText("Back to the lesson"), "back", true));
         }
@@ -185,8 +232,12 @@ UiBlocks footerOf(const PageState& page)
     const auto phase = machine.phase();
     UiBlocks keys{key("←", page.pageText("Back"), "back",
                       machine.stopIndex() > 0 || phase != Phase::Reading)};
+    if (const auto task = machine.awaitedTask(); phase == Phase::Over && task) {
+        keys.push_back({"main", page.pageText("Start the task"), fmt::format("task {}", *task)});
+        return keys;
+    }
     if (phase == Phase::Over) {
-        keys.push_back(page.hasNext ? UiBlock{"main", page.pageText("Next lesson"), "leave"}
+        keys.push_back(page.hasNext ? UiBlock{"main", labelOfNextPage(page), "leave"}
                                     : UiBlock{"main", page.pageText("Play freely"), "free"});
         return keys;
     }

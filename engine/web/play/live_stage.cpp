@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace lightcone::web {
 
@@ -37,8 +38,7 @@ bool isSameRect(const Rect& a, const Rect& b)
 
 } // namespace
 
-/// Returns whether the trace or the staging is another one.
-bool LiveStage::syncWithSession(const PageSession& session, const ViewOptions& choices)
+void LiveStage::syncWithSession(const PageSession& session, const ViewOptions& choices)
 {
     const bool isNewTrace = m_trace != session.branch().trace;
     if (isNewTrace) {
@@ -47,21 +47,99 @@ bool LiveStage::syncWithSession(const PageSession& session, const ViewOptions& c
         m_director.emplace(
             m_trace, [this](const std::string& text) { return m_translations.translate(text); });
         m_recent.clear();
+        m_diagramView = {.spacingFactor = m_diagramView.spacingFactor};
     }
     const auto event = session.cursor().event;
-    m_index->grow(event);
+    m_index->grow(session.isStepping() ? session.end().event : event);
     m_director->setFinished(session.machine().hasEnded() || !session.machine().isNarrating());
     auto staging = choices.showsEverything ? nullptr : m_director->stagingAt(event);
-    if (!isNewTrace && staging == m_vocabulary.staging) {
-        return false;
+    if (isNewTrace || staging != m_vocabulary.staging) {
+        m_vocabulary = m_translations.pictures.withStaging(std::move(staging));
+        m_isNew = true;
     }
-    m_vocabulary = m_translations.pictures.withStaging(std::move(staging));
-    return true;
+}
+
+/// Manual stepping shows the steps after the cursor too, or at the end the choices.
+void LiveStage::updateDiagramView(const PageSession& session, const session::StepperState& stepper)
+{
+    const auto cursor = session.cursor();
+    const bool isStepping = session.isStepping() && !session.machine().isInTransition();
+    const auto last = isStepping ? session.end() : cursor;
+    auto& view = m_diagramView;
+    view.last = last.event;
+    view.now = last.instant;
+    view.pending.reset();
+    if (isStepping && cursor.event == last.event) {
+        view.pending = pendingMarksOf(stepper.list(), stepper.selected());
+    }
+    if (std::exchange(m_diagramCursor, cursor.event) != cursor.event) {
+        view.anchor = cursor.event < last.event ? std::max(cursor.event, EventId(1)) : EventId{};
+        view.x = 0.6 * pictureState(Picture::Timeline).rect.width;
+    }
+}
+
+bool LiveStage::isOnDiagram(render::Point point) const
+{
+    const auto& rect = pictureState(Picture::Timeline).rect;
+    return rect.height > 0
+        && Rect{0, 0, rect.width, rect.height}.contains(toPicturePoint(Picture::Timeline, point));
+}
+
+void LiveStage::scrollDiagram(double pixels)
+{
+    if (const auto& axis = m_diagramScale.steps) {
+        // The last position may be the present, which is no event.
+        const auto& middle =
+            axis->positionAt(std::min(m_diagramScale.width / 2, axis->positions.back().x - 1));
+        m_diagramView.anchor = std::max(middle.event, EventId(1));
+        m_unscrolled += pixels / m_scale;
+        m_diagramView.x = middle.x - m_unscrolled;
+    }
+}
+
+void LiveStage::zoomDiagram(int steps)
+{
+    auto& factor = m_diagramView.spacingFactor;
+    factor = std::clamp(factor + 0.5 * steps, 1.0, 4.0);
+}
+
+void LiveStage::unfold(const render::HitTarget& fold)
+{
+    m_diagramView.anchor = fold.event;
+    m_diagramView.x = m_diagramScale.x(fold.event, (*m_trace)[fold.event].at);
+    m_diagramView.unfolded.emplace_back(fold.event, fold.last);
+}
+
+std::string LiveStage::nameOf(Picture which) const
+{
+    return m_translations.pageTexts(namesOfPictures.at(static_cast<std::size_t>(which)));
+}
+
+std::vector<Picture> LiveStage::savablePictures() const
+{
+    std::vector<Picture> shown;
+    std::ranges::copy_if(std::array{Picture::Timeline, Picture::Nodes, Picture::Board},
+                         std::back_inserter(shown),
+                         [this](Picture each) { return pictureState(each).rect.height > 0; });
+    return shown;
+}
+
+render::Drawing LiveStage::figureOf(Picture which, const PageSession& session) const
+{
+    const render::SvgMeasure measure;
+    const SceneState moment{session.cursor().event, session.cursor().instant};
+    const auto state = session.state();
+    const auto whole = which == Picture::Timeline
+        ? Scene(m_trace, moment, *state, m_index.value(), measure, m_vocabulary, {},
+                session.states())
+              .wholeTimeline()
+        : std::nullopt;
+    return whole.value_or(pictureState(which).drawing);
 }
 
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
 std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
-                                              const ViewOptions& choices)
+                                              const ViewOptions& choices, bool isStepping)
 {
     const auto& staged = render::stagingOf(m_vocabulary);
     const std::array isStaged{staged.nodesPicture,
@@ -77,7 +155,8 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
     } else if (choices.tab && std::ranges::count(m_tabs, *choices.tab) > 0) {
         requested = {*choices.tab};
     } else {
-        requested.resize(2);
+        // In manual stepping, the diagram takes the board's place.
+        requested = {requested[0], isStepping ? requested.back() : requested[1]};
     }
     const auto has = [&](Picture each) { return std::ranges::count(requested, each) > 0; };
     const bool sharesHeight = has(Picture::Timeline) && requested.size() > 1;
@@ -91,7 +170,7 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
         std::clamp(std::min(room / needed, tellsByTimeline ? choices.width / 560 : 1), 0.5, 1.0);
     const double width = std::floor(choices.width / m_scale);
     const double height = std::max(std::floor(room / m_scale) - band, 0.0);
-    const double upper = sharesHeight ? std::round(height * 0.55)
+    const double upper = sharesHeight ? std::round(height * (isStepping ? 0.45 : 0.55))
         : has(Picture::Timeline)      ? 0
                                       : height;
 
@@ -147,7 +226,10 @@ void LiveStage::redraw(Picture which, const Scene& scene, const ViewOptions& cho
         each.drawing = std::move(board.drawing);
         each.ages = board.showsAges;
     } else if (which == Picture::Timeline) {
-        each.drawing = scene.timeline(each.rect);
+        auto diagram = scene.timeline(each.rect, m_diagramView);
+        each.drawing = std::move(diagram.drawing);
+        m_diagramScale = std::move(diagram.scale);
+        m_unscrolled = 0;
         each.ages = false;
     } else {
         each.drawing = scene.gauges(each.rect);
@@ -171,13 +253,72 @@ render::Drawing LiveStage::painted(Picture which, const ViewOptions& choices) co
     return drawing;
 }
 
-std::string LiveStage::draw(const PageSession& session, const ViewOptions& choices, Duration passed,
-                            bool isUrgent)
+std::string LiveStage::changedJsonOf(Picture which, const std::string& label,
+                                     const render::Drawing& drawing)
 {
-    const bool isNew = syncWithSession(session, choices);
-    const auto moment = sceneStateOf(session, choices, passed);
-    const auto state = session.state();
-    const auto places = layOutPictures(m_trace->about(), choices);
+    auto& each = pictureState(which);
+    const auto& place = each.rect;
+    auto json =
+        fmt::format(R"({{"number":{},"place":[{},{},{},{}],"scale":{},"label":{},"shapes":{}}})",
+                    static_cast<int>(which), place.x, place.y, place.width, place.height, m_scale,
+                    jsonText(label), place.height > 0 ? shapesAsJson(drawing) : "[]");
+    return std::exchange(each.json, json) != json ? json : std::string();
+}
+
+std::string LiveStage::drawReview(const ShownReview& review, const ViewOptions& choices)
+{
+    constexpr double titleHeight = 30;
+    m_scale = std::clamp(choices.height / 520, 0.5, 1.0);
+    m_isNew = true;
+    m_boardBefore.reset();
+    const double width = std::floor(choices.width / m_scale);
+    const double height = std::floor(choices.height / m_scale / 2);
+    std::vector<std::string> changed;
+    for (std::size_t side = 0; side < allPictures.size(); ++side) {
+        auto& each = m_pictures.at(side);
+        each = {.json = std::move(each.json)};
+        render::Drawing drawing{width, height, {}};
+        std::string label;
+        if (side < review.runs.size()) {
+            const auto& run = review.runs.at(side);
+            const auto event = review.moment.events.at(side);
+            render::TimelineIndex index(run.trace);
+            index.grow(event);
+            label = review.texts.runNames.at(side);
+            each.rect = {0, height * static_cast<double>(side), width, height};
+            drawing.add(render::TextItem{
+                {12, 22}, label, render::ColorRole::Text, 15, render::Typeface::UiBold});
+            drawing.addDrawing(drawRecentSteps(index,
+                                               {.width = width,
+                                                .height = height - titleHeight,
+                                                .last = event,
+                                                .now = event ? (*run.trace)[event].at : Instant{},
+                                                .vocabulary = m_vocabulary,
+                                                .states = run.states},
+                                               render::SvgMeasure()),
+                               {0, titleHeight});
+            label += fmt::format(": {}", fmt::join(review.moment.outcomes.at(side), " "));
+        }
+        changed.push_back(changedJsonOf(allPictures.at(side), label, drawing));
+    }
+    std::erase(changed, "");
+    return fmt::format("[{}]", fmt::join(changed, ","));
+}
+
+std::string LiveStage::draw(const PageSession& session, const session::StepperState& stepper,
+                            const ViewOptions& choices, Duration passed, bool isUrgent)
+{
+    const bool isNew = std::exchange(m_isNew, false);
+    auto moment = sceneStateOf(session, choices, passed);
+    auto state = session.state();
+    if (const auto* selected = stepper.selectedEntry()) {
+        moment.selectedMessage = selected->choice.message;
+        auto spread = std::make_shared<trace::ClusterState>(*state);
+        session::spreadAlongLinks(spread->flights, moment.now);
+        state = std::move(spread);
+    }
+    updateDiagramView(session, stepper);
+    const auto places = layOutPictures(m_trace->about(), choices, session.isStepping());
     const render::SvgMeasure measure;
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_vocabulary,
                       m_vocabulary.staging ? m_director->gaugesAt(*state, moment.now)
@@ -221,19 +362,14 @@ std::string LiveStage::draw(const PageSession& session, const ViewOptions& choic
             continue;
         }
         // A description that changes in each frame is of no use, so it waits until the run stands.
-        const auto name = m_translations.pageTexts(namesOfPictures.at(i));
-        auto json = fmt::format(
-            R"({{"number":{},"place":[{},{},{},{}],"scale":{},"label":{},"shapes":{}}})", i,
-            place.x, place.y, place.width, place.height, m_scale,
-            jsonText(stands && place.height > 0 ? name + ": "
-                             + descriptionOf(each.drawing, which == Picture::Timeline, *m_trace,
-                                             *state, m_vocabulary)
-                                                : name),
-            place.height > 0 ? shapesAsJson(painted(which, choices)) : "[]");
-        if (json != each.json) {
-            changed += (changed.empty() ? "" : ",") + json;
-            each.json = std::move(json);
+        auto label = nameOf(which);
+        if (stands && place.height > 0) {
+            label += ": "
+                + descriptionOf(each.drawing, which == Picture::Timeline, *m_trace, *state,
+                                m_vocabulary);
         }
+        const auto json = changedJsonOf(which, label, painted(which, choices));
+        changed += (changed.empty() || json.empty() ? "" : ",") + json;
     }
     return "[" + changed + "]";
 }

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "engine/lessons/puzzles/puzzle_review.h"
 #include "engine/render/algorithm/algorithm_view.h"
 #include "engine/render/timeline/timeline_index.h"
 #include "engine/render/topology/split.h"
 #include "engine/scenario/parser/stage_director.h"
+#include "engine/session/stepping/stepper_state.h"
 #include "engine/web/play/page_session.h"
 #include "engine/web/scenes/scene.h"
 
@@ -11,6 +13,15 @@
 #include <deque>
 
 namespace lightcone::web {
+
+/// A solved puzzle's choices with and without the bug, at the moment that the reader has chosen.
+struct ShownReview
+{
+    std::array<session::Recording, 2> runs{};
+    lessons::PuzzleReview texts{};
+    lessons::PuzzleReview::Moment moment{};
+    std::optional<std::size_t> shownChoice{};
+};
 
 /// The pictures of a playable page, at the session's cursor. All points are pixels of the stage.
 class LiveStage
@@ -35,14 +46,32 @@ public:
     {
     }
 
+    /// Follows the session's trace and the lesson's staging. Call this before draw().
+    void syncWithSession(const PageSession&, const ViewOptions&);
     /// Returns a JSON array with the pictures that have changed. While the run moves, only the
     /// nodes are drawn in every frame, unless `isUrgent`.
-    std::string draw(const PageSession&, const ViewOptions&, Duration passed, bool isUrgent);
+    std::string draw(const PageSession&, const session::StepperState&, const ViewOptions&,
+                     Duration passed, bool isUrgent);
+    /// Like draw(), but shows the diagrams of a review's two runs instead.
+    std::string drawReview(const ShownReview&, const ViewOptions&);
     /// Returns true if a later draw() would differ even if the session does not change.
     [[nodiscard]] bool isAnimating() const;
 
-    // The results of the last draw():
+    [[nodiscard]] std::string nameOf(Picture) const;
     [[nodiscard]] const render::Vocabulary& vocabulary() const { return m_vocabulary; }
+
+    // The results of the last draw():
+    [[nodiscard]] std::vector<Picture> savablePictures() const;
+    /// Returns a picture for a file. The diagram has the whole run, if that fits into a figure.
+    [[nodiscard]] render::Drawing figureOf(Picture, const PageSession&) const;
+    [[nodiscard]] bool isOnDiagram(render::Point) const;
+    /// Moves the diagram's content to the left. The diagram follows the cursor again once the
+    /// cursor moves.
+    void scrollDiagram(double pixels);
+    /// Stretches the diagram's arrows by a number of steps, which may be negative.
+    void zoomDiagram(int steps);
+    /// Shows the routine messages of a folded interval.
+    void unfold(const render::HitTarget&);
     [[nodiscard]] bool hasStageLines() const { return m_director && !m_director->empty(); }
     /// Returns the pictures among which the reader can choose on a small stage.
     [[nodiscard]] const std::vector<Picture>& tabs() const { return m_tabs; }
@@ -68,8 +97,11 @@ private:
         std::string json{};
     };
 
-    bool syncWithSession(const PageSession&, const ViewOptions&);
-    std::array<render::Rect, 4> layOutPictures(const trace::RunInfo&, const ViewOptions&);
+    std::array<render::Rect, 4> layOutPictures(const trace::RunInfo&, const ViewOptions&,
+                                               bool isStepping);
+    void updateDiagramView(const PageSession&, const session::StepperState&);
+    /// Returns the picture as JSON, or an empty text if the page has it already.
+    std::string changedJsonOf(Picture, const std::string& label, const render::Drawing&);
     [[nodiscard]] SceneState sceneStateOf(const PageSession&, const ViewOptions&, Duration passed);
     void redraw(Picture, const Scene&, const ViewOptions&, bool glides);
     [[nodiscard]] render::Drawing painted(Picture, const ViewOptions&) const;
@@ -90,6 +122,12 @@ private:
     render::Vocabulary m_vocabulary;
     std::array<PictureState, 4> m_pictures;
     std::vector<Picture> m_tabs;
+    bool m_isNew = false; ///< true if the trace or the staging has changed since the last draw()
+
+    render::StepAxisView m_diagramView;
+    render::TimeScale m_diagramScale; ///< of the last diagram
+    double m_unscrolled = 0; ///< how far the reader has scrolled since the last diagram
+    EventId m_diagramCursor{}; ///< where the cursor was when the diagram last followed it
 
     render::AlgorithmViewState m_algorithm;
     double m_scale = 1;

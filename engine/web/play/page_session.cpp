@@ -3,6 +3,7 @@
 #include "engine/render/drawing/vocabulary.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/session/stepping/choice_names.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>
@@ -65,6 +66,8 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
     return {};
 }
 
+} // namespace
+
 Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol)
 {
     if (text.size() > session::maxScenarioBytes) {
@@ -85,8 +88,6 @@ Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol
     }
     return {};
 }
-
-} // namespace
 
 Result<lessons::Grades> gradeInPage(const scenario::parser::PlanPtr& lesson, std::string_view text)
 {
@@ -118,6 +119,7 @@ PageSession::PageSession(session::RestoredTree tree)
         m_cursor = {tree.opensAt, (*branch().trace)[tree.opensAt].at, false};
     }
     m_machine.setRepeats(true);
+    m_machine.setPlaysPuzzles(true);
     m_machine.open(m_view->snapshot);
     // Nobody tells the rest of a saved lesson, so its questions must not stop the run.
     m_core.followScript(branch().events == 0 || !m_machine.hasTexts());
@@ -155,6 +157,13 @@ void PageSession::execute(const lessons::LessonCommand& command)
         break;
     case Kind::StopPlayback:
         stopPlayback();
+        break;
+    case Kind::StepManually:
+        m_allowed = command.allowed;
+        applyStepping(command.number == 0 ? session::Stepping::Off
+                          : m_allowed     ? m_allowed->stepping()
+                          : isStepping()  ? m_stepping
+                                          : session::Stepping::CompletesSyncs);
         break;
     case Kind::SetPace:
         if (m_plays) {
@@ -299,8 +308,70 @@ bool PageSession::checkEventLimit()
     return true;
 }
 
+void PageSession::applyStepping(session::Stepping stepping)
+{
+    stopPlayback();
+    if (stepping != session::Stepping::Off) {
+        m_core.play({session::Pace::Kind::Manual, 1.0});
+    } else {
+        m_core.pause();
+        m_allowed = nullptr;
+    }
+    m_core.endCommand();
+    m_core.setStepping(m_stepping = stepping);
+    m_core.endCommand();
+    m_machine.setStepsManually(isStepping());
+    m_changed = true;
+}
+
+void PageSession::setStepping(session::Stepping stepping)
+{
+    if (!isInPuzzle() && stepping != m_stepping) {
+        applyStepping(stepping);
+        report();
+        runPendingCommands();
+    }
+}
+
+session::StopRules PageSession::stopRules() const
+{
+    return stopRulesOf(m_view->snapshot, m_stepping);
+}
+
+session::BranchPoint PageSession::branchPoint() const
+{
+    const auto event = cursor().event;
+    const auto now = event == end().event ? end().instant
+        : event                           ? (*branch().trace)[event].at
+                                          : Instant{};
+    return {branch().trace, states(), event, now, m_allowed};
+}
+
+bool PageSession::canAct(const std::string& line) const
+{
+    // In the past, only the act itself tells whether it is possible.
+    const auto view = m_view->current();
+    return (!m_allowed || m_allowed->allows(line))
+        && (cursor().event.value < branch().events ? view->normalizeAct(line).has_value()
+                                                   : !view->whyNot(line));
+}
+
+bool PageSession::canUndo() const
+{
+    return m_view->canUndo
+        && (!isStepping() || !m_machine.attempt().task || m_machine.hasChoiceToUndo());
+}
+
+EventId PageSession::firstStop() const
+{
+    return isStepping() && m_machine.attempt().task ? m_machine.lessonEnd().event : EventId{};
+}
+
 void PageSession::startPlayback()
 {
+    if (isStepping()) {
+        applyStepping(session::Stepping::Off);
+    }
     m_cursor = cursor();
     m_plays = !m_cursor.followsEnd || !checkEventLimit();
     m_changed = true;
@@ -353,11 +424,13 @@ void PageSession::jumpTo(std::size_t stop)
     m_machine.setAnimated(false);
     m_machine.startOrResume();
     runPendingCommands();
-    m_machine.goTo(std::min(stop, m_machine.outline().stops().size() - 1));
-    runPendingCommands();
+    if (m_machine.isOnLessonPath()) { // A puzzle may have begun by itself.
+        m_machine.goTo(std::min(stop, m_machine.outline().stops().size() - 1));
+        runPendingCommands();
+    }
     // Each text has at most two stops.
     for (auto left = 2 * m_machine.outline().texts().size() + 1;
-         left > 0 && m_machine.stopIndex() < stop && m_machine.phase() != Phase::Over; --left) {
+         left > 0 && m_machine.stopIndex() < stop && !m_machine.hasEnded(); --left) {
         m_machine.isAwaitingAnswer() ? m_machine.answer({}) : m_machine.goForward();
         runPendingCommands();
     }
@@ -381,7 +454,8 @@ void PageSession::seek(Instant instant)
 void PageSession::seek(EventId event)
 {
     pause();
-    m_cursor = {event, (*branch().trace)[event].at, false};
+    m_cursor = {event, event ? (*branch().trace)[event].at : Instant{},
+                isStepping() && event >= end().event};
     report();
     runPendingCommands();
 }
@@ -390,6 +464,10 @@ void PageSession::stepBack()
 {
     pause();
     const auto& trace = *branch().trace;
+    if (isStepping()) {
+        seek(std::max(previousStop(trace, cursor().event, stopRules()), firstStop()));
+        return;
+    }
     const auto before = eventAt(trace, cursor().instant - Duration(1));
     seek(before ? trace[before].at : Instant{});
 }
@@ -397,7 +475,9 @@ void PageSession::stepBack()
 void PageSession::stepForward()
 {
     pause();
-    if (const auto here = cursor(); !here.followsEnd) {
+    if (const auto here = cursor(); isStepping()) {
+        seek(nextStop(*branch().trace, here.event, end().event, stopRules()));
+    } else if (!here.followsEnd) {
         seek(here.event < end().event ? (*branch().trace)[EventId(here.event.value + 1)].at
                                       : end().instant);
     } else if (!checkEventLimit()) {
@@ -424,6 +504,7 @@ void PageSession::undo()
 {
     pause();
     m_core.undo();
+    m_cursor = {};
     finishCommand();
     report();
     runPendingCommands();
@@ -438,17 +519,32 @@ void PageSession::redo()
     runPendingCommands();
 }
 
-void PageSession::act(std::string_view line)
+void PageSession::act(const std::vector<std::string>& lines, const render::Vocabulary& vocabulary)
 {
-    const auto name = m_view->current()->normalizeAct(line);
-    const auto here = cursor();
-    if (!name) {
-        m_problem = name.error().message;
+    std::vector<std::string> listed;
+    for (const auto& line : lines) {
+        const auto own = m_allowed ? m_allowed->listedLineOf(line) : line;
+        if (!own) {
+            m_problem = session::notAllowedInPuzzle;
+            return;
+        }
+        listed.push_back(*own);
     }
-    if (!name || (here.followsEnd && checkEventLimit())) {
+    const auto choice = session::nameOfChoice(*branch().trace, listed, vocabulary);
+    std::vector<session::UserAct> acts;
+    for (const auto& line : listed) {
+        const auto name = m_view->current()->normalizeAct(line);
+        if (!name) {
+            m_problem = name.error().message;
+            return;
+        }
+        acts.push_back({line, choice.empty() ? *name : choice});
+    }
+    const auto here = cursor();
+    if (acts.empty() || (here.followsEnd && checkEventLimit())) {
         return;
     }
-    m_core.act({std::string(line), *name}, here.event, here.followsEnd && !m_limit);
+    m_core.actTogether(acts, here.event, here.followsEnd && !m_limit);
     m_core.endCommand();
     // Only a view tells whether the act was done, and the machine must know that before it sees
     // one.
@@ -460,7 +556,7 @@ void PageSession::act(std::string_view line)
     }
     report();
     m_problem = problem;
-    if (problem.empty() && !m_machine.isNarrating()) {
+    if (problem.empty() && !m_machine.isNarrating() && !isStepping()) {
         startPlayback();
     }
     runPendingCommands();

@@ -4,6 +4,8 @@
 #include "engine/lessons/tasks/grading.h"
 #include "engine/session/core/session_core.h"
 #include "engine/session/sources/simulated/restored.h"
+#include "engine/session/stepping/choices.h"
+#include "engine/session/stepping/stops.h"
 
 #include <string>
 #include <vector>
@@ -16,6 +18,9 @@ constexpr std::uint64_t maxPageEvents = 500'000;
 /// Runs a scenario, or a saved session up to where it was saved. The text is untrusted, and must
 /// name `protocol` unless that is empty.
 Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol);
+
+/// Fails if a session exceeds the limits of a page, or has another protocol.
+Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol);
 
 /// Grades a session within the limits of a page.
 Result<lessons::Grades> gradeInPage(const scenario::parser::PlanPtr& lesson, std::string_view text);
@@ -62,7 +67,21 @@ public:
     void setMoves(bool moves);
     [[nodiscard]] bool moves() const { return m_moves; }
 
-    /// The following functions pause the run. A step leads to the next instant with an event.
+    [[nodiscard]] bool isStepping() const { return m_stepping != session::Stepping::Off; }
+    /// Changes the mode of manual stepping. Does nothing in a puzzle, which has its own mode.
+    void setStepping(session::Stepping);
+    [[nodiscard]] session::StopRules stopRules() const;
+    /// Returns the moment at the cursor, for the list of choices.
+    [[nodiscard]] session::BranchPoint branchPoint() const;
+    [[nodiscard]] bool isInPuzzle() const { return m_allowed != nullptr; }
+    /// Returns false if the line is invalid, impossible now, or not among a puzzle's choices.
+    [[nodiscard]] bool canAct(const std::string& line) const;
+    [[nodiscard]] bool canUndo() const;
+    /// Returns the position before which stepping back stops: the beginning of a task or the run.
+    [[nodiscard]] EventId firstStop() const;
+
+    /// The following functions pause the run. A step leads to the next instant with an event, or
+    /// in manual stepping to the next choice.
     void stepBack();
     void stepForward();
     void runFor(Duration);
@@ -71,13 +90,14 @@ public:
     void undo();
     void redo();
 
-    /// Executes an action at the cursor, on a new branch if the cursor is in the past. The run then
-    /// plays on.
-    void act(std::string_view line);
+    /// Executes actions as one choice at the cursor, on a new branch if the cursor is in the past.
+    /// The run then plays on, except in manual stepping.
+    void act(const std::vector<std::string>& lines, const render::Vocabulary& = {});
 
 private:
     void execute(const lessons::LessonCommand&);
     void finishCommand();
+    void applyStepping(session::Stepping);
     void report();
     void runJobs();
     void startPlayback();
@@ -94,6 +114,8 @@ private:
     std::vector<lessons::LessonJob> m_jobs;
     Duration m_sinceJobs{};
     session::Pace m_pace = session::lessonPace;
+    session::Stepping m_stepping = session::Stepping::Off;
+    std::shared_ptr<const session::AllowedChoices> m_allowed; ///< nullptr outside a puzzle
     bool m_plays = false;
     bool m_moves = true;
     bool m_changed = true;

@@ -4,10 +4,26 @@
 #include "engine/explain/incidents/cost_table.h"
 #include "engine/web/play/blocks.h"
 #include "engine/web/play/live_stage.h"
+#include "engine/web/play/page_stepper.h"
 
 #include <memory>
 
 namespace lightcone::web {
+
+/// The variants of a playground, which are those of *New run*.
+struct PlaygroundVariants
+{
+    struct Field
+    {
+        std::string label;
+        std::vector<std::string> options{};
+        std::size_t chosen = 0;
+    };
+    std::vector<Field> fields{};
+    /// A scenario for each combination of options. The last field's option changes fastest.
+    std::vector<std::string> scenarios{};
+    Duration startUp{}; ///< how long a run goes before manual stepping begins
+};
 
 /// The whole state of a playable page. Player changes the state; the functions below only present
 /// it.
@@ -19,6 +35,9 @@ struct PageState
     std::unique_ptr<PageSession> session{};
     LiveStage stage{translations};
     LiveStage::ViewOptions choices{};
+    PageStepper stepper{};
+    std::optional<ShownReview> review{};
+    PlaygroundVariants variants{};
     render::HitTarget selected{};
     /// The current branch's injected bug, as an index into the card's list.
     std::optional<std::size_t> mistake{};
@@ -38,8 +57,17 @@ struct PageState
     {
         return !machine().isOnLessonPath() && !machine().isInTransition();
     }
+    [[nodiscard]] bool isStepping() const { return isFreePlay() && session->isStepping(); }
+    [[nodiscard]] bool hasSolvedPuzzle() const
+    {
+        return session->isInPuzzle()
+            && machine().attempt().status.state == lessons::TaskStatus::State::Solved;
+    }
     /// Episodes use the protocol's terms, which a staged lesson may not have taught yet.
-    [[nodiscard]] bool showsEpisodes() const { return isFreePlay() && !stage.vocabulary().staging; }
+    [[nodiscard]] bool showsEpisodes() const
+    {
+        return isFreePlay() && !isStepping() && !stage.vocabulary().staging;
+    }
 
     /// Translates one of the page's own texts, and fills each {} with a value.
     [[nodiscard]] std::string pageText(std::string_view pattern,
@@ -72,11 +100,19 @@ UiBlocks offersOf(const PageState&);
 /// Returns the large buttons.
 UiBlocks footerOf(const PageState&);
 
+// choice_column.cpp
+/// Returns the list of manual stepping, or the choices of the puzzle that is reviewed.
+UiBlocks choicesOf(const PageState&);
+/// Returns what differs between a puzzle's run and the run without the bug.
+UiBlocks reviewNarrationOf(const PageState&);
+
+// selection_menu.cpp
+/// Returns the actions and the fields of the selected node, link, message or step.
+UiBlocks menuOf(const PageState&);
+
 // free_play.cpp
 /// Returns the blocks for acting on the run, for what has happened in it, and for saving it.
 UiBlocks toolsOf(const PageState&);
-/// Returns the actions for the selected node, link or message.
-UiBlocks menuOf(const PageState&);
 UiBlocks tabsOf(const PageState&);
 
 } // namespace lightcone::web

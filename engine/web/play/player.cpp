@@ -1,13 +1,10 @@
 #include "engine/web/play/player.h"
 
 #include "engine/lessons/sidebar.h"
-#include "engine/scenario/parser/load_tracker.h"
-#include "engine/session/runner/recording.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/trace/duration_text.h"
-#include "engine/web/play/arguments.h"
-#include "engine/web/play/page_state.h"
 #include "engine/web/play/picture_text.h"
+#include "engine/web/play/player_page.h"
 #include "engine/web/play/stored_work.h"
 
 #include <boost/json.hpp>
@@ -28,10 +25,6 @@ constexpr Duration betweenColumns = milliseconds(250);
 /// A tab in the background gets no frames. The lesson goes on from where it was.
 constexpr Duration longestFrame = milliseconds(250);
 constexpr double largestStage = 8192;
-
-/// A link begins with this, the cursor's time in microseconds after its event, and 1 if the
-/// lesson's stage lines applied.
-constexpr std::string_view linkHead = "#: link ";
 
 std::string textAt(const boost::json::object& object, std::string_view key)
 {
@@ -61,70 +54,48 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
     return translations;
 }
 
-} // namespace
-
-class Player::Page : PageState
+boost::json::array listAt(const boost::json::object& object, std::string_view key)
 {
-public:
-    Result<void> open(const boost::json::object& opening);
-    void handleInput(std::string_view verb, const Arguments&);
-    std::string frame(Duration passed);
+    const auto* value = object.if_contains(key);
+    return value != nullptr && value->is_array() ? value->get_array() : boost::json::array();
+}
 
-private:
-    // Each returns whether it knows the verb.
-    bool handleLessonInput(std::string_view verb, const Arguments&);
-    bool handleRunInput(std::string_view verb, const Arguments&);
-    bool handleStageInput(std::string_view verb, const Arguments&);
-    bool handleStorageInput(std::string_view verb, const Arguments&);
-    void press(std::string_view key);
+std::vector<std::string> textsOf(const boost::json::array& list)
+{
+    std::vector<std::string> texts;
+    for (const auto& each : list) {
+        texts.emplace_back(each.is_string() ? std::string_view(each.get_string()) : "");
+    }
+    return texts;
+}
 
-    Result<void> begin(const std::string& text);
-    void restart();
-    void resume(const std::string& work, std::string_view attempt = {});
-    void keepWork();
-    void returnToLesson();
-    void playFreely();
-    void showMistake(std::size_t number);
-    void act(std::string_view line);
-    void switchTraffic();
-    void select(const HitTarget&);
-    void openRun(std::string_view text, bool isLink);
-    void openWithSettings(std::string_view settings);
-    void share();
-    void save();
+/// Each field is a list of its label, the index of its first option, and its options.
+PlaygroundVariants readVariants(const boost::json::object& opening)
+{
+    PlaygroundVariants variants{{}, textsOf(listAt(opening, "variants"))};
+    std::size_t combinations = 1;
+    for (const auto& field : listAt(opening, "fields")) {
+        const auto texts = textsOf(field.is_array() ? field.get_array() : boost::json::array());
+        if (texts.size() > 2) {
+            variants.fields.push_back({texts[0],
+                                       {texts.begin() + 2, texts.end()},
+                                       Arguments{texts[1]}.index(texts.size() - 2).value_or(0)});
+            combinations *= texts.size() - 2;
+        }
+    }
+    const auto startUp = parseDuration(textAt(opening, "startUp"));
+    variants.startUp = startUp ? *startUp : Duration::zero();
+    return combinations == variants.scenarios.size() ? variants : PlaygroundVariants();
+}
 
-    void readRun();
-    [[nodiscard]] bool isMeasuring() const;
-    void addColumn(std::string& json);
-    [[nodiscard]] std::string clockText() const;
-
-    std::string m_name; ///< of a saved session, without its extension
-    std::string m_work; ///< the student's session, as the browser keeps it
-    std::string m_kept; ///< what was achieved by then
-    bool m_isOwn = true; ///< the session is the student's work, and not that of a link
-    bool m_followsWork = false; ///< the last input brought what the browser had kept
-    std::size_t m_stops = 0; ///< of the lesson whose attempt was resumed
-    bool m_moves = true;
-    bool m_hasInput = true; ///< since the last frame
-    bool m_isStarting = true; ///< no frame has been drawn
-    std::size_t m_lastStopIndex = 0; ///< in the story, at the last frame
-    render::Point m_tapped{};
-    Duration m_sinceColumn{};
-    explain::episodes::EpisodeLogReader m_reader;
-    scenario::parser::LoadTracker m_loads;
-    trace::TracePtr m_loadsOf;
-    std::map<std::string_view, std::string> m_sent; ///< the parts of the column, by their names
-    std::string m_once; ///< further members of the next frame
-};
+} // namespace
 
 Result<void> Player::Page::open(const boost::json::object& opening)
 {
     const auto text = textAt(opening, "scenario");
     auto words = readTranslations(opening);
     const auto parsed = words ? scenario::parser::parseScenario(text) : words.error();
-    auto own = parsed
-        ? scenario::parser::parseScenario(session::withMetadata(textOf(*parsed, false), {}))
-        : parsed.error();
+    auto own = parsed ? withoutActs(text) : parsed.error();
     if (!own) {
         return own.error();
     }
@@ -132,6 +103,11 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     lesson = std::move(*own);
     hasNext = !textAt(opening, "next").empty();
     m_name = textAt(opening, "name");
+    variants = readVariants(opening);
+    if (const auto palette =
+            render::Palette::read(textAt(opening, "theme"), render::ColorScheme::Light)) {
+        m_palette = *palette;
+    }
     const bool isSaved = !session::readMetadata(text).steps.empty();
     if (const auto begun = begin(text); !begun || isSaved) {
         m_isOwn = false;
@@ -140,80 +116,20 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     }
     if (isLesson() && lesson.lines.size() == parsed->lines.size()) {
         resume({});
-    }
-    session->machine().startOrResume();
-    session->runPendingCommands();
-    return {};
-}
-
-/// Replaces the session by that of a scenario or a saved session.
-Result<void> Player::Page::begin(const std::string& text)
-{
-    auto tree = restoreForPage(text, lesson.cluster.protocol);
-    if (!tree) {
-        return tree.error();
-    }
-    session = std::make_unique<PageSession>(std::move(*tree));
-    session->setMoves(m_moves);
-    session->machine().setTranslations(
-        {[this](const std::string& each) { return translations.translate(each); }});
-    session->runPendingCommands();
-    select({});
-    mistake.reset();
-    return {};
-}
-
-void Player::Page::restart()
-{
-    choices.showsEverything = false;
-    choices.tab.reset();
-    if (isLesson()) {
-        session->pause();
-        resume(m_isOwn ? session->view().toSessionText({}).value() : m_work);
-    } else if (begin(lesson.text) && m_moves) {
-        session->play();
-    }
-}
-
-/// Begins the lesson with what the grader finds in the student's work.
-void Player::Page::resume(const std::string& work, std::string_view attempt)
-{
-    const auto plan = scenario::parser::preparePlan(lesson).value();
-    const auto grades = work.empty() ? lessons::Grades() : gradeInPage(plan, work);
-    const auto begun =
-        grades ? begin(restartedSession(*plan, work, *grades, !attempt.empty())) : grades.error();
-    if (begun) {
-        session->machine().restoreFromGrades(*grades);
-        session->takeProblem(); // an attempt from an older lesson replays differently
+    } else {
         session->machine().startOrResume();
         session->runPendingCommands();
-        m_isOwn = true;
-        if (!attempt.empty() && !work.empty()) {
-            m_stops = resumeAttempt(*session, attempt);
-        }
-    } else if (!work.empty()) {
-        resume(work != m_work ? m_work : std::string());
-        notice = pageText("Your saved progress cannot be loaded: {}", {begun.error().text()});
     }
-}
-
-/// Gives the session to the browser after each achievement, and each input to an attempt.
-void Player::Page::keepWork()
-{
-    const auto attempt = attemptLineOf(machine().attempt());
-    const auto achieved = gradingFingerprintOf(machine()) + attempt;
-    if (m_isOwn && machine().isNarrating() && std::exchange(m_kept, achieved) != achieved) {
-        m_work = session->view().toSessionText({}).value();
-        m_once += R"(,"work":)" + boost::json::serialize(boost::json::string(attempt + m_work));
-    }
+    return {};
 }
 
 /// A run from a link or a file has no place in the lesson, so the lesson begins again.
 void Player::Page::returnToLesson()
 {
-    if (!machine().isNarrating() && isLesson()) {
+    if ((!machine().isNarrating() && isLesson()) || (!m_isOwn && machine().attempt().task)) {
         restart();
     } else if (!machine().isOnLessonPath()) {
+        session->setStepping(session::Stepping::Off);
         choices.showsEverything = false;
         choices.tab.reset();
         session->machine().goBack();
@@ -268,10 +184,10 @@ bool Player::Page::handleLessonInput(std::string_view verb, const Arguments& arg
     return true;
 }
 
-void Player::Page::act(std::string_view line)
+void Player::Page::act(const std::vector<std::string>& lines)
 {
-    if (!machine().isAwaitingAnswer()) {
-        session->act(line);
+    if (!machine().isAwaitingAnswer() && !lines.empty()) {
+        session->act(lines, stage.vocabulary());
         select({});
     }
 }
@@ -283,16 +199,17 @@ void Player::Page::switchTraffic()
     const auto line = std::ranges::find_if(lines, [this](const auto& each) {
         return session->view().current()->normalizeAct(each).has_value();
     });
-    act(line != lines.end() ? *line : lines.back());
+    act({line != lines.end() ? *line : lines.back()});
 }
 
 bool Player::Page::handleRunInput(std::string_view verb, const Arguments& arguments)
 {
     if (verb == "act") {
-        act(arguments.text);
+        act({std::string(arguments.text)});
         return true;
     }
-    if (!isFreePlay()) {
+    const bool passesTime = verb == "play" || verb == "skip" || verb == "seek";
+    if (!isFreePlay() || (passesTime && session->isInPuzzle())) {
         return false;
     }
     if (verb == "play") {
@@ -313,7 +230,7 @@ bool Player::Page::handleRunInput(std::string_view verb, const Arguments& argume
     } else if (const auto event = arguments.index(session->end().event.value + 1);
                verb == "show" && event > 0U) {
         session->seek((*session->branch().trace)[EventId(*event)].at);
-    } else if (verb == "undo") {
+    } else if (verb == "undo" && session->canUndo()) {
         session->undo();
     } else if (verb == "redo") {
         session->redo();
@@ -337,6 +254,30 @@ void Player::Page::select(const HitTarget& target)
     choices.selected = isNode ? selected.node : NodeId{};
 }
 
+/// A tap on a choice in the diagram selects the choice, and a second tap takes it.
+void Player::Page::tap(render::Point point)
+{
+    m_tapped = point;
+    const auto subject = stage.subjectAt(point);
+    select(subject == selected ? HitTarget{} : subject);
+    const auto index = static_cast<std::size_t>(subject.count);
+    if (subject.kind == HitTarget::Kind::Tab) {
+        choices.board = index;
+    } else if (subject.kind == HitTarget::Kind::Fold && subject.count > 0) {
+        stage.unfold(subject);
+    } else if (subject.kind == HitTarget::Kind::Choice && index == stepper.state.selected()) {
+        handleSteppingInput("take", {});
+    } else if (subject.kind == HitTarget::Kind::Choice) {
+        stepper.state.select(index);
+    } else if (subject.kind == HitTarget::Kind::Flight) {
+        stepper.state.select(
+            stepper.state.entryOfMessage(subject.event).value_or(stepper.state.selected()));
+    }
+    if (const auto step = stage.tapRule(point); step && step <= session->end().event) {
+        session->seek(step);
+    }
+}
+
 bool Player::Page::handleStageInput(std::string_view verb, const Arguments& arguments)
 {
     if (verb == "size") {
@@ -357,135 +298,22 @@ bool Player::Page::handleStageInput(std::string_view verb, const Arguments& argu
                    ? HitTarget{.kind = HitTarget::Kind::Node, .node = node}
                    : HitTarget{});
     } else if (verb == "tap") {
-        m_tapped = arguments.point(0);
-        const auto subject = stage.subjectAt(m_tapped);
-        choices.board = subject.kind == HitTarget::Kind::Tab
-            ? static_cast<std::size_t>(subject.count)
-            : choices.board;
-        select(subject == selected ? HitTarget{} : subject);
-        if (const auto step = stage.tapRule(m_tapped); step && step <= session->end().event) {
-            session->seek(step);
-        }
+        tap(arguments.point(0));
+    } else if (verb == "scroll" && stage.isOnDiagram(arguments.point(0))) {
+        stage.scrollDiagram(std::clamp(arguments.point(2).x, -largestStage, largestStage));
+    } else if (verb == "zoom") {
+        stage.zoomDiagram(std::clamp(arguments.number(0).value_or(0), -1, 1));
+    } else if (verb == "drag" && stage.isOnDiagram(arguments.point(0))) {
+        const double x = std::clamp(arguments.point(2).x, -largestStage, largestStage);
+        stage.scrollDiagram(std::exchange(m_draggedTo, x).value_or(arguments.point(0).x) - x);
     } else if (verb == "drag" && !machine().isAwaitingAnswer()) {
         choices.drag = {arguments.point(0), arguments.point(2)};
     } else if (verb == "drop") {
         choices.drag.reset();
-        if (const auto sides = stage.splitAlong(arguments.point(0), arguments.point(2))) {
-            act(render::partitionLine(session->runInfo(), *sides));
+        const auto sides = stage.splitAlong(arguments.point(0), arguments.point(2));
+        if (!std::exchange(m_draggedTo, {}) && sides) {
+            act({render::partitionLine(session->runInfo(), *sides)});
         }
-    } else {
-        return false;
-    }
-    return true;
-}
-
-void Player::Page::openRun(std::string_view text, bool isLink)
-{
-    const auto head = text.substr(0, text.starts_with(linkHead) ? text.find('\n') + 1 : 0);
-    const Arguments shown{head.substr(std::min(linkHead.size(), head.size()))};
-    text.remove_prefix(head.size());
-    const bool isWhole = !isLink || text.size() > session::maxScenarioBytes
-        || !session::readMetadata(text).fingerprints.empty();
-    const auto begun =
-        isWhole ? begin(std::string(text)) : fail(pageText("it is damaged or incomplete"));
-    if (!begun) {
-        const auto why = begun.error().text();
-        notice = isLink ? pageText("This link cannot be opened: {}", {why})
-                        : pageText("This file cannot be opened: {}", {why});
-        return;
-    }
-    m_isOwn = !isLink;
-    m_kept = "?";
-    choices.showsEverything = shown.number(1) != 1;
-    choices.tab = LiveStage::Picture::Nodes;
-    const auto difference = session->takeProblem();
-    if (const auto later = shown.number(0); later > 0) {
-        // An event that is due at that very instant had not happened yet.
-        session->runFor(std::chrono::microseconds(*later) - Duration(1));
-    }
-    notice = difference.empty()
-        ? pageText("This is a saved run. The page has replayed it.")
-        : pageText("This page replays the run differently: {}", {difference});
-}
-
-void Player::Page::openWithSettings(std::string_view settings)
-{
-    auto line = scenario::parser::parseScenario(fmt::format(
-        "cluster {} {}", lesson.cluster.protocol, settings.substr(0, settings.find('\n'))));
-    auto other = lesson;
-    other.cluster.settings = line ? line->cluster.settings : other.cluster.settings;
-    const auto plan = line ? scenario::parser::preparePlan(std::move(other), line->cluster.settings)
-                           : line.error();
-    auto parsed =
-        plan ? scenario::parser::parseScenario(textOf((*plan)->scenario, false)) : plan.error();
-    if (parsed) {
-        lesson = std::move(*parsed);
-        restart();
-    } else {
-        notice = parsed.error().message;
-    }
-}
-
-void Player::Page::share()
-{
-    session->pause();
-    const auto text = session->view().current()->scenario().value();
-    const auto& trace = *session->branch().trace;
-    const auto cursor = session->cursor();
-    const auto later = cursor.instant - (cursor.event ? trace[cursor.event].at : Instant{});
-    const auto link = fmt::format(
-        "{}{} {}\n{}", linkHead, later / std::chrono::microseconds(1),
-        stage.vocabulary().staging ? 1 : 0,
-        scenario::parser::withoutSolutions(session::withOpeningEvent(text, trace, cursor.event)));
-    m_once += R"(,"link":)" + boost::json::serialize(boost::json::string(link));
-}
-
-void Player::Page::save()
-{
-    session->pause();
-    const auto text = session->view().toSessionText(session->cursor().event).value();
-    if (text.size() > session::maxScenarioBytes) {
-        notice = pageText("This session exceeds the file size limit of 1 MiB.");
-        return;
-    }
-    // Free play, or an attempt at another task, may have solved a task too.
-    if (machine().isNarrating() && !machine().offers().tasks.empty()
-        && progressOf(machine()) != "solved") {
-        if (const auto grades = gradeInPage(scenario::parser::preparePlan(lesson).value(), text)) {
-            session->machine().restoreFromGrades({grades->tasks});
-        }
-    }
-    m_once += R"(,"file":)"
-        + boost::json::serialize(
-                  boost::json::object{{"name", m_name + ".scenario"}, {"text", text}});
-}
-
-bool Player::Page::handleStorageInput(std::string_view verb, const Arguments& arguments)
-{
-    if (verb == "share") {
-        share();
-    } else if (verb == "copied") {
-        notice = arguments.number(0) == 1 ? pageText("The link is copied.")
-            : arguments.text.size() > 2   ? std::string(arguments.text.substr(2))
-                                          : pageText("Copy the link from the address bar.");
-    } else if (verb == "save") {
-        save();
-    } else if (verb == "link" || verb == "open") {
-        openRun(arguments.text, verb == "link");
-    } else if (verb == "work" && isLesson()) {
-        auto stored = arguments.text;
-        const auto attempt = takeAttemptLine(stored);
-        m_work = stored;
-        if (m_isOwn) {
-            resume(m_work, attempt);
-        }
-    } else if (verb == "forget" && arguments.text == "all") {
-        m_work.clear();
-        m_kept = "?";
-        m_isOwn = false;
-        restart();
-    } else if (verb == "settings" && !isLesson()) {
-        openWithSettings(arguments.text);
     } else {
         return false;
     }
@@ -495,8 +323,17 @@ bool Player::Page::handleStorageInput(std::string_view verb, const Arguments& ar
 void Player::Page::press(std::string_view key)
 {
     const bool isForward = key == "ArrowRight" || key == "PageDown";
+    if (isStepping() && pressWhileStepping(key)) {
+        return;
+    }
     if (key == "Escape") {
         select({});
+    } else if (key == "Ctrl+z" || key == "Ctrl+Shift+z" || key == "Ctrl+y") {
+        handleInput(key == "Ctrl+z" ? "undo" : "redo", {});
+    } else if (key == "+" || key == "Shift++" || key == "-") {
+        stage.zoomDiagram(key == "-" ? -1 : 1);
+    } else if (key == "Shift+ArrowLeft" || key == "Shift+ArrowRight") {
+        stage.scrollDiagram((key == "Shift+ArrowLeft" ? -1 : 1) * choices.width / 4);
     } else if (key == "Space" && isFreePlay()) {
         handleInput(session->isPlaying() ? "pause" : "play", {});
     } else if (isForward || key == "Space") {
@@ -505,8 +342,9 @@ void Player::Page::press(std::string_view key)
         handleInput(isFreePlay() ? "stepBack" : "back", {});
     } else if (key == "Home" || key == "End") {
         handleInput(isFreePlay() ? "seek" : "step", {key == "Home" ? "0" : "1000"});
-    } else if (const auto choice =
-                   key.size() == 1 ? lessons::choiceOfKey(answers(), key[0]) : std::nullopt) {
+    } else if (const auto choice = key.size() == 1 || (key.size() == 7 && key.starts_with("Shift+"))
+                   ? lessons::choiceOfKey(answers(), key.back())
+                   : std::nullopt) {
         handleInput("answer", {std::to_string(*choice)});
     }
 }
@@ -514,12 +352,15 @@ void Player::Page::press(std::string_view key)
 void Player::Page::handleInput(std::string_view verb, const Arguments& arguments)
 {
     m_hasInput = true;
-    // During a task, the address names the lesson's end.
+    // During a task, the address names the lesson's end, or a puzzle's last text.
     if (std::exchange(m_followsWork, verb == "work") && verb == "step" && machine().attempt().task
-        && std::cmp_greater(arguments.number(0).value_or(0), m_stops)) {
+        && (session->isInPuzzle() || std::cmp_greater(arguments.number(0).value_or(0), m_stops))) {
         return;
     }
-    if (verb != "size" && verb != "motion" && verb != "drag" && !m_isStarting) {
+    if (handleReviewInput(verb, arguments)) {
+        return;
+    }
+    if (verb != "size" && verb != "motion" && verb != "drag" && verb != "scroll" && !m_isStarting) {
         notice.clear();
         m_kept += machine().attempt().task ? "?" : "";
     }
@@ -534,13 +375,16 @@ void Player::Page::handleInput(std::string_view verb, const Arguments& arguments
         press(arguments.text);
     } else if (const auto number = arguments.index(known); verb == "mistake" && number) {
         showMistake(*number);
-    } else if (!handleStageInput(verb, arguments) && !handleRunInput(verb, arguments)) {
+    } else if (!handleStageInput(verb, arguments) && !handleSteppingInput(verb, arguments)
+               && !handleRunInput(verb, arguments)) {
         select({});
         if (!handleLessonInput(verb, arguments) && !handleStorageInput(verb, arguments)) {
             const auto input =
                 fmt::format("{}{}{}", verb, arguments.text.empty() ? "" : " ", arguments.text);
-            std::ranges::for_each(handleSidebarInput(session->machine(), input),
-                                  [this](const auto& line) { act(line); });
+            if (verb == "takeNextChoice" && isStepping()) { // The hint is about the end of the run.
+                session->seek(session->end().event);
+            }
+            act(handleSidebarInput(session->machine(), input));
         }
     }
     session->runPendingCommands();
@@ -592,11 +436,12 @@ void Player::Page::addColumn(std::string& json)
     const auto& telling = machine();
     keepWork();
     const auto [narration, closing] = narrationOf(*this);
-    const std::array<std::pair<std::string_view, UiBlocks>, 8> parts{
+    const std::array<std::pair<std::string_view, UiBlocks>, 9> parts{
         {{"notice", {{"notice", notice}}},
          {"narration", narration},
          {"closing", closing},
          {"offers", offersOf(*this)},
+         {"choices", choicesOf(*this)},
          {"tools", toolsOf(*this)},
          {"keys", footerOf(*this)},
          {"menu", menuOf(*this)},
@@ -613,7 +458,9 @@ void Player::Page::addColumn(std::string& json)
         stage.cardOf(choices.selected).value_or(render::Rect{m_tapped.x, m_tapped.y - 12, 0, 24});
     json += fmt::format(
         R"(,"parts":{{{}}},"mode":"{}","step":{},"progress":"{}","menuAt":[{},{},{}])", changed,
-        isFreePlay()                     ? "free"
+        review                           ? "review"
+            : isStepping()               ? "stepping"
+            : isFreePlay()               ? "free"
             : telling.isAwaitingAnswer() ? "asking"
             : telling.isInTransition()   ? "moving"
                                          : "standing",
@@ -621,13 +468,15 @@ void Player::Page::addColumn(std::string& json)
             : telling.phase() == LessonMachine::Phase::Over
             ? stops + 1
             : std::min(telling.stopIndex(), stops) + 1,
-        progressOf(machine()), around.centre().x, around.y, around.y + around.height);
+        m_isOwn ? progressOf(machine()) : "", around.centre().x, around.y,
+        around.y + around.height);
 }
 
 std::string Player::Page::frame(Duration passed)
 {
     passed = std::clamp(passed, Duration{}, longestFrame);
-    if (std::exchange(m_isStarting, false) && !isLesson() && session->end().event == EventId{}) {
+    if (std::exchange(m_isStarting, false) && !isLesson() && !session->isStepping()
+        && session->end().event == EventId{}) {
         choices.tab = LiveStage::Picture::Nodes;
         m_moves ? session->play() : session->runFor(milliseconds(500));
     }
@@ -650,17 +499,23 @@ std::string Player::Page::frame(Duration passed)
         && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
         choices.tab.reset();
     }
+    updateStepper();
+    const bool hasWarning = !m_hasInput && stepper.previewNextChoice(stage.vocabulary());
     // While a run plays, the machine reports a change at each event.
     const bool isUrgent = (session->takeChanged() && !session->isPlaying()) || m_hasInput;
     m_hasInput = false;
     m_sinceColumn += passed;
-    auto json = R"({"pictures":)" + stage.draw(*session, choices, passed, isUrgent);
+    auto json = R"({"pictures":)"
+        + (review ? stage.drawReview(*review, choices)
+                  : stage.draw(*session, stepper.state, choices, passed, isUrgent));
     const bool needsTime = session->needsTime() || stage.isAnimating();
-    if (isUrgent || !needsTime || m_sinceColumn >= betweenColumns) {
+    if (isUrgent || hasWarning || (!needsTime && !stepper.needsTime())
+        || m_sinceColumn >= betweenColumns) {
         addColumn(json);
     }
     return fmt::format(R"({},"clock":{},"needsTime":{}{}}})", json, jsonText(clockText()),
-                       needsTime || isMeasuring(), std::exchange(m_once, {}));
+                       needsTime || isMeasuring() || stepper.needsTime(),
+                       std::exchange(m_once, {}));
 }
 
 Result<Player> Player::open(std::string_view opening)

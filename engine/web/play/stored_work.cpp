@@ -1,5 +1,6 @@
 #include "engine/web/play/stored_work.h"
 
+#include "engine/session/saving/session_metadata.h"
 #include "engine/web/play/arguments.h"
 #include "engine/web/play/page_session.h"
 
@@ -14,10 +15,18 @@ constexpr std::string_view attemptHead = "#: attempt ";
 
 } // namespace
 
+Result<scenario::parser::Scenario> withoutActs(const std::string& session)
+{
+    const auto parsed = scenario::parser::parseScenario(session);
+    return parsed
+        ? scenario::parser::parseScenario(session::withMetadata(textOf(*parsed, false), {}))
+        : parsed.error();
+}
+
 std::string attemptLineOf(const lessons::AttemptState& attemptState)
 {
     if (!attemptState.task || attemptState.mode != lessons::AttemptState::Mode::FreePlay
-        || !attemptState.counts || attemptState.status.state != lessons::TaskStatus::State::Open) {
+        || !attemptState.counts) {
         return {};
     }
     return fmt::format("{}{} {} \n", attemptHead, *attemptState.task,

@@ -11,7 +11,10 @@ namespace lightcone::web {
 
 class PageSession;
 
-/// Returns the attempt line; empty unless an attempt is in progress that can still solve its task.
+/// Returns the scenario of a saved session's current branch, without what a user did in it.
+Result<scenario::parser::Scenario> withoutActs(const std::string& session);
+
+/// Returns the attempt line; empty unless the reader's own actions are an attempt at a task.
 std::string attemptLineOf(const lessons::AttemptState&);
 
 /// Removes the attempt line from the front of the stored text, if present, and returns it.

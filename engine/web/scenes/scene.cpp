@@ -2,7 +2,6 @@
 
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/stage.h"
-#include "engine/render/timeline/recent.h"
 #include "engine/scenario/parser/stage_director.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/trace/silence.h"
@@ -44,6 +43,9 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
     options.lostMessageLifetime = m_moment.lostMessageDuration;
     options.replay = m_moment.replay;
     options.selected = m_moment.selected;
+    if (m_moment.selectedMessage) {
+        options.hovered = {render::HitTarget::Kind::Flight, m_moment.selectedMessage};
+    }
     options.highlight = m_moment.highlight;
     options.coveredFields = m_moment.covered;
     for (const auto& [node, changes] : m_index.lanes()) {
@@ -90,7 +92,7 @@ render::Drawing Scene::stage(const render::Rect& place) const
     return render::drawStage(trace.about(), m_state, &trace, optionsFor(place), m_measure);
 }
 
-render::Drawing Scene::timeline(const render::Rect& place) const
+render::RecentStepsOptions Scene::stepOptionsFor(const render::Rect& place) const
 {
     render::RecentStepsOptions options;
     options.width = place.width;
@@ -103,7 +105,23 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     if (render::stagingOf(m_vocabulary).shows("order")) {
         options.linearization = session::linearizabilityOf(m_trace, m_moment.event).linearization;
     }
-    return render::drawRecentSteps(m_index, options, m_measure);
+    return options;
+}
+
+render::Drawing Scene::timeline(const render::Rect& place) const
+{
+    return render::drawRecentSteps(m_index, stepOptionsFor(place), m_measure);
+}
+
+render::StepAxisPicture Scene::timeline(const render::Rect& place,
+                                        const render::StepAxisView& view) const
+{
+    return render::drawStepsInView(m_index, stepOptionsFor(place), view, m_measure);
+}
+
+std::optional<render::Drawing> Scene::wholeTimeline() const
+{
+    return render::drawAllSteps(m_index, stepOptionsFor({}), m_measure);
 }
 
 Result<void> forEachScene(const Storyboard& storyboard, std::span<const SceneState> moments,

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/boards/board.h"
-#include "engine/render/timeline/timeline_index.h"
+#include "engine/render/timeline/recent.h"
 #include "engine/web/storyboard.h"
 
 #include <functional>
@@ -20,6 +20,7 @@ struct SceneState
     bool isClosing = false; ///< true once the lesson's last text has been read
     NodeId selected{};
     std::optional<render::ReplayMoment> replay{};
+    EventId selectedMessage{};
 
     static SceneState at(const Storyboard&, const Step&);
 };
@@ -44,9 +45,14 @@ public:
     [[nodiscard]] render::Drawing stage(const render::Rect& place) const;
 
     [[nodiscard]] render::Drawing timeline(const render::Rect& place) const;
+    [[nodiscard]] render::StepAxisPicture timeline(const render::Rect& place,
+                                                   const render::StepAxisView&) const;
+    /// Returns the diagram of all steps so far; nullopt if the run is too long for one figure.
+    [[nodiscard]] std::optional<render::Drawing> wholeTimeline() const;
 
 private:
     [[nodiscard]] render::TopologyOptions optionsFor(const render::Rect& place) const;
+    [[nodiscard]] render::RecentStepsOptions stepOptionsFor(const render::Rect& place) const;
 
     trace::TracePtr m_trace;
     const SceneState& m_moment;

@@ -40,6 +40,28 @@ TEST_F(CliTest, APlayablePageNeedsItsEngineAndASimulatedRun)
                                testing::Not(testing::HasSubstr("lightconeEngine"))));
 }
 
+TEST_F(CliTest, ALinkNeedsASiteAndLeadsToThePageOfItsLesson)
+{
+    put("own.scenario", "cluster paxos\nrun 1s\n");
+    const auto command = "export " + at("own.scenario") + " --to link";
+    const std::string site = " --site https://example.org/course/index.html";
+    const std::string shipped = "export --to link " LIGHTCONE_SOURCE_DIR "/resources/";
+    expectComplaint(command, "--to html --play");
+    expectComplaint(command + " --site javascript:x", "expected the address of a site");
+    expectComplaint(command + site + " --from 1ms", "the whole run");
+    expectComplaint(shipped + "scenarios/etcd/a_new_leader.scenario" + site, "a simulated run");
+    EXPECT_THAT(cli(command + site).out,
+                testing::MatchesRegex(
+                    "https://example.org/course/playground-paxos.html#run=[-_A-Za-z0-9]+\n"));
+    EXPECT_NE(cli(command + site + " --until 1ms").out, cli(command + site).out);
+    for (const auto& [file, page] : {std::pair("puzzles/two_leaders", "puzzles/two_leaders"),
+                                     std::pair("scenarios/raft/one_server", "raft/one_server")}) {
+        EXPECT_THAT(
+            cli(shipped + file + ".scenario" + site).out,
+            testing::StartsWith(std::string("https://example.org/course/") + page + ".html#"));
+    }
+}
+
 TEST_F(CliTest, ExportTranslatesAPageWithTheFileBesideTheScenario)
 {
     put("own.scenario", "# Mine\ncluster raft nodes=3\nsay \"Nobody leads.\"\n");

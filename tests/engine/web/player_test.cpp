@@ -171,7 +171,7 @@ TEST(Player, HurriesWhileAStepMustHold)
     page.machine().startTask(0);
     page.runPendingCommands();
     for (const auto& [act, holds] : {std::pair("crash n1", true), std::pair("restart n1", false)}) {
-        page.act(act);
+        page.act({act}, {});
         for (int frame = 0; frame < 4; ++frame) {
             page.advance(milliseconds(250));
         }

@@ -1,10 +1,14 @@
 // The dialog "New run", under load and for single messages, for every protocol.
 
 #include "engine/describe/text.h"
+#include "engine/language/pairs.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
 #include "engine/render/drawing/label.h"
+#include "engine/scenario/parser/new_run_form.h"
+#include "engine/session/runner/recording.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/trace/hash.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/common/run/protocol_translations.h"
@@ -66,6 +70,48 @@ protected:
 
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
 };
+
+TEST_F(NewRunWithTraffic, SingleMessagesBeginAsInThePlaygroundOfAPage)
+{
+    const auto hashOf = [](const std::string& text) {
+        const auto parsed = scenario::parser::parseScenario(text + "run 1s\n").value();
+        return traceHash(*session::recordScenario(preparePlan(parsed).value()).value().trace);
+    };
+    for (const auto* protocol : node::catalog()) {
+        const auto& card = protocol->card();
+        const auto file = LIGHTCONE_SOURCE_DIR "/resources/scenarios/" + card.id + "/new_run.json";
+        auto form = scenario::parser::readNewRunForm(language::readText(file), card).value();
+        std::erase_if(form.fields, [](const auto& field) { return field.options.empty(); });
+        std::vector<std::size_t> chosen;
+        for (const auto& field : form.fields) {
+            chosen.push_back(initialOptionOf(form, field, card));
+        }
+        window.actions()["newRun"]->trigger();
+        auto* dialog = window.findChildren<pages::start::NewRunDialog*>().back();
+        dialog->selectProtocol(QString::fromStdString(card.id));
+        dialog->seed().setValue(1);
+        const auto expectSameRun = [&] {
+            const auto own = dialog->scenario().toStdString();
+            const auto ofPage = singleMessageScenario(form, card, chosen);
+            EXPECT_EQ(hashOf(own), hashOf(ofPage)) << own << ofPage;
+        };
+        expectSameRun();
+        for (std::size_t i = 0; i < form.fields.size(); ++i) {
+            for (std::size_t option = 0; option < form.fields[i].options.size(); ++option) {
+                const auto label = QString::fromStdString(form.fields[i].options[option].label);
+                for (auto* list : dialog->findChildren<QComboBox*>()) {
+                    if (list->isVisible() && list->findText(label) == static_cast<int>(option)) {
+                        list->setCurrentText(label);
+                        emit list->activated(list->currentIndex());
+                    }
+                }
+                chosen[i] = option;
+                expectSameRun();
+            }
+        }
+        dialog->close();
+    }
+}
 
 TEST_F(NewRunWithTraffic, EveryProtocolAnswersAndTheSeedDecidesTheRun)
 {

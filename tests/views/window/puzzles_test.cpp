@@ -3,9 +3,11 @@
 #include "engine/lessons/tasks/grading.h"
 #include "tests/engine/lessons/shipped_puzzles.h"
 #include "tests/support/sample.h"
+#include "tests/views/window/dialog_input.h"
 #include "tests/views/window/stepping_window.h"
 #include "views/common/run/staged_run.h"
 #include "views/common/theme/text.h"
+#include "views/dialogs/exports/export_dialog.h"
 #include "views/pages/compare/puzzle_page.h"
 #include "views/pages/lesson/lesson_player.h"
 #include "views/pages/start/lesson_path_card.h"
@@ -13,7 +15,9 @@
 #include "views/window/commands/opening/start_commands.h"
 #include "views/window/library_item.h"
 
+#include <QClipboard>
 #include <QListWidget>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 
@@ -152,6 +156,39 @@ TEST_P(PlayedPuzzle, IsSolvedGradedAndComparedWithTheCorrectProtocol)
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
                       list->visualItemRect(list->item(list->count() - 1)).center());
     EXPECT_EQ(shownEvents(), review.choices.back().moment.events);
+}
+
+TEST_F(PuzzleWindow, ALinkHasTheAttemptAndNeedsASite)
+{
+    ASSERT_NO_FATAL_FAILURE(openPuzzle("two_leaders"));
+    choose("fire n1 election");
+    const auto copyLinkAndClick = [this](const QString& button) {
+        QTimer::singleShot(0, &window(), [this, button] {
+            auto* box = window().findChild<QMessageBox*>();
+            for (auto* each : box->buttons()) {
+                if (each->text() == button) {
+                    each->click();
+                }
+            }
+        });
+        window().actions()["copyLink"]->trigger();
+    };
+    copyLinkAndClick(QStringLiteral("Export a playable page…"));
+    awaitText("One file with an interactive simulation");
+    child<dialogs::exports::ExportDialog>().close();
+
+    typeIntoNextDialog(window(), QStringLiteral("https://example.org/course"));
+    window().actions()["site"]->trigger();
+    window().actions()["copyLink"]->trigger();
+    const auto link = QApplication::clipboard()->text().split(QStringLiteral("#run="));
+    ASSERT_EQ(link.at(0), QStringLiteral("https://example.org/course/puzzles/two_leaders.html"));
+    // Qt expects the size before the compressed bytes.
+    const auto text =
+        qUncompress(QByteArray("\0\1\0\0", 4)
+                    + QByteArray::fromBase64(link.at(1).toLatin1(), QByteArray::Base64UrlEncoding));
+    EXPECT_THAT(text.toStdString(),
+                AllOf(HasSubstr("#: attempt 0"), HasSubstr(" fire n1 election\n"),
+                      Not(HasSubstr("solution:"))));
 }
 
 TEST_F(PuzzleWindow, UndoAndHintsCostNothing)

@@ -22,8 +22,6 @@
 namespace lightcone::common::run {
 namespace {
 
-constexpr const char* notInPuzzle = "this puzzle does not allow that action";
-
 // The times between two frames, in milliseconds. They grow while the run rests.
 constexpr int movingInterval = 16; ///< for steps and drags
 constexpr int hurryingInterval = 66; ///< no message can be followed at this pace
@@ -450,7 +448,7 @@ std::optional<std::string> RunView::whyCannotAct(const std::string& line, EventI
     }
     if (const auto* allowed = stepper().allowed();
         allowed != nullptr && !allowed->listedLineOf(line)) {
-        return notInPuzzle;
+        return session::notAllowedInPuzzle;
     }
     // The session judges a line by the nodes' newest state.
     return m_session->whyNot(at.value < m_shown.events ? "heal" : line);
@@ -494,7 +492,7 @@ Result<void> RunView::actOnSession(const std::vector<std::string>& lines, EventI
         for (auto& act : acts) {
             const auto listed = allowed->listedLineOf(act);
             if (!listed) {
-                return fail(vocabulary().translate(notInPuzzle));
+                return fail(vocabulary().translate(session::notAllowedInPuzzle));
             }
             act = *listed;
         }

@@ -249,18 +249,7 @@ bool LessonColumn::hasSolvedPuzzle() const
 
 bool LessonColumn::hasChoiceToUndo() const
 {
-    if (!isStepping() || !m_run.trace()) {
-        return false;
-    }
-    if (const auto& allowed = m_player.attempt().allowed) {
-        return !allowed->choiceActsIn(*m_run.trace(), EventId(m_run.eventCount())).empty();
-    }
-    for (auto id = m_run.eventCount(); id > m_player.machine().lessonEnd().event.value; --id) {
-        if ((*m_run.trace())[EventId(id)].kind == trace::Kind::Act) {
-            return true;
-        }
-    }
-    return false;
+    return isStepping() && m_player.machine().hasChoiceToUndo();
 }
 
 void LessonColumn::goBack()

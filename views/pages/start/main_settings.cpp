@@ -3,6 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "engine/node/card.h"
+#include "engine/scenario/parser/new_run_form.h"
 #include "engine/scenario/parser/plan.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
@@ -10,9 +11,6 @@
 
 #include <QFile>
 #include <QFormLayout>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QRegularExpression>
 #include <QScreen>
 #include <QToolButton>
@@ -45,81 +43,38 @@ std::set<QString> settingsOfField(const MainField& field)
     return names;
 }
 
-Result<std::map<QString, QString>> readSettingValues(const QJsonValue& json,
-                                                     const ProtocolInfo& protocol)
+std::map<QString, QString> qValues(const scenario::parser::NewRunForm::Values& values)
 {
-    std::map<QString, QString> values;
-    const auto object = json.toObject();
-    for (const auto& name : object.keys()) {
-        if (findProtocolSetting(protocol, name) == nullptr) {
-            return fail("expected a parameter of the protocol, found '" + name.toStdString() + "'");
-        }
-        values[name] = object[name].toVariant().toString();
+    std::map<QString, QString> converted;
+    for (const auto& [name, value] : values) {
+        converted[q(name)] = q(value);
     }
-    return values;
+    return converted;
 }
 
-Result<MainField> readMainField(const QJsonObject& object, const ProtocolInfo& protocol)
+QStringList qLines(const std::vector<std::string>& lines)
 {
-    MainField field{object["setting"].toString(), object["label"].toString()};
-    for (const auto& each : object["options"].toArray()) {
-        const auto entry = each.toObject();
-        const auto values = readSettingValues(entry["values"], protocol);
-        const auto proposes = readSettingValues(entry["proposes"], protocol);
-        if (!values || !proposes) {
-            return values ? proposes.error() : values.error();
-        }
-        auto& option = field.options.emplace_back(
-            MainOption{entry["label"].toString(),
-                       *values,
-                       {},
-                       *proposes,
-                       entry["afterFirstRequest"].toVariant().toStringList()});
-        if (entry.contains("firstRequest")) {
-            option.firstRequest = entry["firstRequest"].toString();
-        }
-    }
-    if (findProtocolSetting(protocol, field.setting) == nullptr) {
-        return fail("expected a parameter of the protocol, found '" + field.setting.toStdString()
-                    + "'");
-    }
-    return field;
+    QStringList converted;
+    std::ranges::transform(lines, std::back_inserter(converted), q);
+    return converted;
 }
 
-/// Replaces the protocol's main form with that of the file. An invalid file changes nothing.
-Result<void> readMainForm(const QByteArray& json, ProtocolInfo& protocol)
+void replaceMainForm(const scenario::parser::NewRunForm& form, ProtocolInfo& protocol)
 {
-    QJsonParseError error;
-    const auto form = QJsonDocument::fromJson(json, &error).object();
-    if (error.error != QJsonParseError::NoError) {
-        return fail(QStringLiteral("expected JSON: %1 at byte %2")
-                        .arg(error.errorString())
-                        .arg(error.offset)
-                        .toStdString());
-    }
-    std::vector<MainField> fields;
-    for (const auto& each : form["fields"].toArray()) {
-        auto field = readMainField(each.toObject(), protocol);
-        if (!field) {
-            return field.error();
+    protocol.mainFields.clear();
+    for (const auto& field : form.fields) {
+        auto& shown = protocol.mainFields.emplace_back(MainField{q(field.setting), q(field.label)});
+        for (const auto& option : field.options) {
+            shown.options.push_back(
+                {q(option.label), qValues(option.values),
+                 option.firstRequest ? std::optional(q(*option.firstRequest)) : std::nullopt,
+                 qValues(option.proposes), qLines(option.afterFirstRequest)});
         }
-        fields.push_back(std::move(*field));
     }
-    const auto forSingleMessages = readSettingValues(form["forSingleMessages"], protocol);
-    if (!forSingleMessages) {
-        return forSingleMessages.error();
-    }
-    const auto startUp =
-        parseDuration(form["startUp"].toString(QStringLiteral("0s")).toStdString());
-    if (!startUp) {
-        return startUp.error();
-    }
-    protocol.startUp = *startUp;
-    protocol.forSingleMessages = *forSingleMessages;
-    protocol.mainFields = std::move(fields);
-    protocol.firstRequest = form["firstRequest"].toString(protocol.firstRequest);
-    protocol.onlyUnderLoad = form["onlyUnderLoad"].toVariant().toStringList();
-    return {};
+    protocol.startUp = form.startUp;
+    protocol.forSingleMessages = qValues(form.forSingleMessages);
+    protocol.firstRequest = q(form.firstRequest);
+    protocol.onlyUnderLoad = qLines(form.onlyUnderLoad);
 }
 
 } // namespace
@@ -158,8 +113,11 @@ ProtocolInfo protocolOfCard(const node::Card& card,
     const auto own = modules::lessonFolderOf(card.id);
     QFile file((own.empty() ? scenarios + u'/' + made.id : q(own.string())) + "/new_run.json");
     if (file.open(QIODevice::ReadOnly)) {
-        if (const auto read = readMainForm(file.readAll(), made); !read) {
-            qWarning("%s: %s", qUtf8Printable(file.fileName()), read.error().message.c_str());
+        if (const auto form =
+                scenario::parser::readNewRunForm(file.readAll().toStdString(), card)) {
+            replaceMainForm(*form, made);
+        } else {
+            qWarning("%s: %s", qUtf8Printable(file.fileName()), form.error().message.c_str());
         }
     }
     return made;

@@ -3,6 +3,7 @@
 #include "engine/faults/actions/regions.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/scenario/parser/new_run.h"
+#include "engine/scenario/parser/new_run_form.h"
 #include "views/common/run/editing/setting_label.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/protocol_translations.h"
@@ -26,12 +27,6 @@ namespace lightcone::pages::start {
 using common::theme::Space;
 
 namespace {
-
-/// Enough clients for concurrent requests, such as those of duelling proposers.
-constexpr int clientsForSingleMessages = 4;
-
-/// The nodes get this long to start, and to exchange their first leases and maps.
-constexpr QLatin1String timeOfFirstRequest("20ms");
 
 /// A value with blanks is one word of the scenario only in quotes.
 QString asWord(const QString& value)
@@ -504,9 +499,10 @@ QString NewRunDialog::scenario() const
               << QStringLiteral("clients=%1").arg(proposal.clientsFor(rate));
         lines << q(proposal.loadLine(rate));
     } else {
-        words << QStringLiteral("clients=%1").arg(clientsForSingleMessages);
+        words << QStringLiteral("clients=%1").arg(scenario::parser::clientsForSingleMessages);
         if (m_sendsRequest->isChecked() && !startsManually() && !firstRequest().isEmpty()) {
-            lines << QStringLiteral("at %1 request %2").arg(timeOfFirstRequest, firstRequest());
+            lines << QStringLiteral("at %1 request %2")
+                         .arg(QLatin1String(scenario::parser::timeOfFirstRequest), firstRequest());
             for (const auto& field : currentProtocol().mainFields) {
                 // These lines name nodes and shards, which other settings may not have.
                 if (const auto* option = currentOption(field);

@@ -62,28 +62,6 @@ void ChoiceDetails::paintEvent(QPaintEvent* /*event*/)
     painter.drawRoundedRect(rect(), Space::small, Space::small);
 }
 
-QString ChoiceDetails::verbOf(const session::ChoiceEntry& entry)
-{
-    using Kind = session::Choice::Kind;
-    switch (entry.choice.kind) {
-    case Kind::Message:
-        return entry.choice.isLost() ? tr("Lose") : tr("Deliver");
-    case Kind::Boot:
-        return tr("Start");
-    case Kind::Sync:
-        return tr("Finish");
-    case Kind::Request:
-    case Kind::Arrival:
-        return tr("Send");
-    case Kind::Crash:
-        return tr("Crash");
-    case Kind::Restart:
-        return tr("Restart");
-    default:
-        return tr("Fire");
-    }
-}
-
 void ChoiceDetails::addMessageCommands(std::vector<Command>& commands,
                                        const session::Choice& choice)
 {
@@ -148,7 +126,8 @@ void ChoiceDetails::addReceivers(std::vector<Command>& commands, const std::stri
 std::vector<ChoiceDetails::Command> ChoiceDetails::commandsOf(const session::ChoiceEntry& entry)
 {
     const auto& state = m_run.stepper().state();
-    std::vector<Command> commands{{verbOf(entry), tr("Makes this the next step (Enter)"),
+    std::vector<Command> commands{{q(verbOfChoice(entry.choice, m_run.vocabulary())),
+                                   tr("Makes this the next step (Enter)"),
                                    [this](QToolButton&) { m_run.stepper().chooseSelected(); },
                                    !state.linesOf(session::StepCommand::Take).empty()}};
     if (state.list().allowed) {

@@ -42,7 +42,6 @@ private:
     void addMessageCommands(std::vector<Command>& commands, const session::Choice& choice);
     void addPuzzleCommands(std::vector<Command>& commands);
     void addReceivers(std::vector<Command>& commands, const std::string& request);
-    [[nodiscard]] static QString verbOf(const session::ChoiceEntry& entry);
     [[nodiscard]] QString htmlOf(const session::PreviewSummary& preview) const;
 
     const common::theme::Theme& m_theme;

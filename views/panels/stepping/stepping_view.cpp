@@ -10,7 +10,6 @@
 #include <QToolButton>
 
 #include <algorithm>
-#include <map>
 
 namespace lightcone::panels::stepping {
 
@@ -22,17 +21,12 @@ namespace {
 
 std::optional<StepCommand> commandOfKey(int key, bool hasShift)
 {
-    static const std::map<std::pair<int, bool>, StepCommand> commands{
-        {{Qt::Key_Return, true}, StepCommand::DeliverGroup},
-        {{Qt::Key_Enter, true}, StepCommand::DeliverGroup},
-        {{Qt::Key_D, true}, StepCommand::DropGroup},
-        {{Qt::Key_D, false}, StepCommand::Drop},
-        {{Qt::Key_U, false}, StepCommand::Duplicate},
-        {{Qt::Key_L, false}, StepCommand::Delay},
-        {{Qt::Key_H, false}, StepCommand::Hold},
-        {{Qt::Key_A, false}, StepCommand::DeliverAll}};
-    const auto found = commands.find({key, hasShift});
-    return found != commands.end() ? std::optional(found->second) : std::nullopt;
+    if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        return session::stepCommandOfKey('\n', hasShift);
+    }
+    return key >= Qt::Key_A && key <= Qt::Key_Z
+        ? session::stepCommandOfKey(static_cast<char>(key), hasShift)
+        : std::nullopt;
 }
 
 } // namespace

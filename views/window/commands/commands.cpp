@@ -11,6 +11,7 @@
 #include "views/window/commands/export_commands.h"
 #include "views/window/commands/fault_commands.h"
 #include "views/window/commands/figure_commands.h"
+#include "views/window/commands/link_commands.h"
 #include "views/window/commands/navigation_commands.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/commands/opening/live_commands.h"
@@ -63,6 +64,11 @@ void WindowCommands::addSourceCommands()
                            m_panels.timeline().canvas());
     connect(figures, &FigureCommands::statusReported, &notice, &NoticeBar::showInfo);
     new ClipboardCommands(m_shared, m_actions, *m_files);
+    const auto* links = new LinkCommands(
+        m_shared, m_actions, [this] { return m_panels.lesson().player().attempt(); }, m_window);
+    connect(links, &LinkCommands::statusReported, &notice, &NoticeBar::showInfo);
+    connect(links, &LinkCommands::pageRequested, m_exports,
+            &ExportCommands::askExportOfPlayablePage);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { m_window.close(); });
 
     m_live = new LiveCommands(m_shared, m_actions, *m_files, m_window);
@@ -189,6 +195,7 @@ QStringList WindowCommands::synonymsOf(const QString& id)
                                            {"filter", tr("search, grep")},
                                            {"present", tr("lecture, projector, slides")},
                                            {"copyFigure", tr("screenshot, image")},
+                                           {"copyLink", tr("share, URL")},
                                            {"note", tr("comment, annotate, bookmark")},
                                            {"largerText", tr("zoom in, font size")},
                                            {"keys", tr("shortcuts, hotkeys")}};

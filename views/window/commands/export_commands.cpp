@@ -85,6 +85,11 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
     return *dialog;
 }
 
+void ExportCommands::askExportOfPlayablePage()
+{
+    askExport().selectOffer(dialogs::exports::ExportOfferFactory::tr("Playable page"));
+}
+
 void ExportCommands::askExportOfChart(panels::charts::ChartFrame* chart)
 {
     if (!m_shared.run.trace()) {

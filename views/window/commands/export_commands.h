@@ -30,6 +30,7 @@ public:
 
     /// Opens the dialog with this chart chosen; nullptr chooses all charts.
     void askExportOfChart(panels::charts::ChartFrame* chart);
+    void askExportOfPlayablePage();
 
     /// Returns the title of the export that contains all charts.
     static QString allChartsTitle();

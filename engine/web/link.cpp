@@ -1,0 +1,99 @@
+#include "engine/web/link.h"
+
+#include "engine/core/ascii.h"
+#include "engine/lessons/tasks/grading.h"
+#include "engine/session/saving/session_metadata.h"
+#include "engine/web/html.h"
+#include "engine/web/play/page_session.h"
+#include "engine/web/play/run_link.h"
+#include "engine/web/play/stored_work.h"
+#include "engine/web/playable.h"
+#include "engine/web/site.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::web {
+
+namespace {
+
+/// Returns the attempt at the task that the session's current branch gets furthest in. A puzzle
+/// that nobody has begun is an attempt too.
+lessons::AttemptState gradedAttemptOf(const std::string& text)
+{
+    using Outcome = lessons::TaskGrade::Outcome;
+    const auto branch = session::withMetadata(text, session::readMetadata(text));
+    const auto lesson = withoutActs(branch);
+    const auto plan = lesson ? scenario::parser::preparePlan(*lesson) : lesson.error();
+    const auto grades = plan ? lessons::grade(*plan, branch, {}) : plan.error();
+    lessons::AttemptState attempt;
+    if (!grades || grades->tasks.empty()) {
+        return attempt;
+    }
+    const auto best = std::ranges::max_element(grades->tasks, {}, &lessons::TaskGrade::outcome);
+    const auto index = static_cast<std::size_t>(best - grades->tasks.begin());
+    if (best->outcome >= Outcome::NotSolved || lesson->exercises.tasks.at(index).isPuzzle()) {
+        attempt.task = index;
+        attempt.mode = lessons::AttemptState::Mode::FreePlay;
+        attempt.counts = true;
+    }
+    return attempt;
+}
+
+std::string compressToBase64Url(std::string_view bytes)
+{
+    auto packed = compressToBase64(bytes);
+    std::ranges::replace(packed, '+', '-');
+    std::ranges::replace(packed, '/', '_');
+    std::erase(packed, '=');
+    return packed;
+}
+
+} // namespace
+
+Result<std::string> siteAddressOf(std::string_view text)
+{
+    const auto lower = ascii::lowerCase(std::string(text));
+    const auto hasScheme = [&](std::string_view scheme) {
+        return lower.starts_with(scheme) && lower.size() > scheme.size();
+    };
+    const bool isPlain = std::ranges::none_of(
+        text, [](unsigned char c) { return c <= ' ' || c == 0x7F || c == '#' || c == '?'; });
+    if (!isPlain || !(hasScheme("https://") || hasScheme("http://") || hasScheme("file:///"))) {
+        return fail(fmt::format("expected the address of a site, such as "
+                                "https://example.org/course, found '{}'",
+                                text));
+    }
+    constexpr std::string_view home = "index.html";
+    text.remove_suffix(text.ends_with("/index.html") ? home.size() : 0);
+    return Result<std::string>(boost::system::in_place_value,
+                               fmt::format("{}{}", text, text.ends_with('/') ? "" : "/"));
+}
+
+Result<std::string> linkTo(const LinkRequest& request)
+{
+    const auto site = siteAddressOf(request.site);
+    if (!site) {
+        return site.error();
+    }
+    if (const auto why = whyNotPlayable(request.session)) {
+        return fail(why->isOwnProtocol
+                        ? "a link needs a shipped protocol, because a browser cannot run a "
+                          "native module"
+                        : "a link needs a simulated run");
+    }
+    const auto protocol = scenario::parser::parseScenario(request.session).value().cluster.protocol;
+    const auto attempt = request.attempt ? *request.attempt : gradedAttemptOf(request.session);
+    const auto text = textOfLink(
+        {request.session, request.afterEvent, attempt.task.has_value(), attemptLineOf(attempt)});
+    if (const auto fits = checkSessionOfPage(text, protocol); !fits) {
+        return fits.error();
+    }
+    return Result<std::string>(
+        boost::system::in_place_value,
+        fmt::format("{}{}#run={}", *site,
+                    hrefOf(pageOfRun(request.resources, request.session, protocol)),
+                    compressToBase64Url(text)));
+}
+
+} // namespace lightcone::web

@@ -1,0 +1,267 @@
+/// The list of manual stepping, and the review of a solved puzzle, as blocks of a playable page.
+#include "engine/faults/actions/menus.h"
+#include "engine/render/topology/offers.h"
+#include "engine/web/play/page_state.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::web {
+
+namespace {
+
+using session::StepCommand;
+
+class ChoiceColumn
+{
+public:
+    explicit ChoiceColumn(const PageState& page)
+        : m_page(page)
+        , m_state(page.stepper.state)
+        , m_list(m_state.list())
+    {
+    }
+
+    UiBlocks build() &&
+    {
+        addLastStep();
+        const auto listed = m_state.listedEntries(m_page.stepper.unfoldsBundle);
+        for (std::span rest = listed; !rest.empty();) {
+            const auto group = m_list.entries[rest.front()].group;
+            const auto end = std::ranges::find_if(
+                rest, [&](std::size_t index) { return m_list.entries[index].group != group; });
+            addGroup(group, {rest.begin(), end});
+            rest = {end, rest.end()};
+        }
+        if (listed.empty()) {
+            m_blocks.push_back(
+                {"note", m_page.pageText("No message is in flight and no timer is set.")});
+        }
+        return std::move(m_blocks);
+    }
+
+private:
+    static std::string inputOf(StepCommand command)
+    {
+        return fmt::format("command {}", static_cast<int>(command));
+    }
+
+    void addLastStep()
+    {
+        const auto& [list, step, choicesMade] = *m_state.moment();
+        const auto count = choicesMade == 0
+            ? m_page.pageText("Start")
+            : m_page.pageText("Choice {}", {std::to_string(choicesMade)});
+        const bool isPast = m_page.session->cursor().event < m_page.session->end().event;
+        m_blocks.push_back({"count", isPast ? m_page.pageText("{}, in the past", {count}) : count});
+        // A single group has its own link.
+        if (!list.deliverLines.empty()
+            && std::ranges::count(list.groups, list.deliverLines,
+                                  &session::ChoiceGroup::deliverLines)
+                == 0) {
+            m_blocks.push_back(
+                {"link", m_page.pageText("Deliver everything"), inputOf(StepCommand::DeliverAll)});
+        }
+        m_blocks.push_back(
+            {"headline",
+             step.title.empty() ? m_page.pageText("Nothing has happened yet") : step.title});
+        m_blocks.push_back(
+            !step.violation.empty()
+                ? UiBlock{"rule wrong", step.violation}
+                : UiBlock{"rule",
+                          step.rule.empty() ? " " : m_page.pageText("Rule: {}", {step.ruleText})});
+    }
+
+    void addHeading(std::size_t index)
+    {
+        using Kind = session::ChoiceGroup::Kind;
+        const auto& group = m_list.groups[index];
+        const bool isBundle = group.kind == Kind::Heartbeats && group.deliverLines.size() > 1;
+        m_blocks.push_back({.kind = "group",
+                            .text = isBundle ? m_page.pageText("Routine messages") : group.title,
+                            .color = group.color});
+        if (isBundle) {
+            m_blocks.push_back(
+                {"link", m_page.pageText("Show each"), "bundle", m_page.stepper.unfoldsBundle});
+        } else if (group.dropLines.size() > 1) {
+            if (!group.deliverLines.empty()) {
+                m_blocks.push_back({"link", m_page.pageText("Deliver all"),
+                                    fmt::format("deliverGroup {}", index)});
+            }
+            m_blocks.push_back(
+                {"link", m_page.pageText("Drop all"), fmt::format("dropGroup {}", index)});
+        }
+    }
+
+    void addGroup(std::size_t group, std::span<const std::size_t> entries)
+    {
+        addHeading(group);
+        const bool isRow = m_list.groups[group].isRow();
+        bool hidesEntries = false;
+        for (const auto index : entries) {
+            const bool isSelected = index == m_state.selected();
+            if (!isSelected && index - entries.front() >= m_page.stepper.maxRowsOfGroup) {
+                hidesEntries = true;
+                continue;
+            }
+            addEntry(index, isRow);
+            if (isSelected && !isRow) {
+                addDetails();
+            }
+        }
+        if (isRow && std::ranges::count(entries, m_state.selected()) > 0) {
+            addDetails();
+        }
+        if (hidesEntries) {
+            m_blocks.push_back({"link", m_page.pageText("Show more"), "moreRows"});
+        }
+    }
+
+    /// Returns the choice in the words of scenarios: "Vote from n3 to n1 #21", "fire n1 election".
+    [[nodiscard]] std::string scenarioWordsOf(const session::ChoiceEntry& entry) const
+    {
+        const auto& choice = entry.choice;
+        const auto& trace = *m_page.session->branch().trace;
+        const auto payload = entry.isSingleMessage() ? trace[choice.message].payload : nullptr;
+        return payload       ? fmt::format("{} from {} to {} #{}", payload->name(),
+                                           trace.about().nameOf(choice.from),
+                                           trace.about().nameOf(choice.node), choice.message.value)
+            : entry.isBundle ? std::string()
+                             : choice.line;
+    }
+
+    void addEntry(std::size_t index, bool isChip)
+    {
+        const auto& entry = m_list.entries[index];
+        const auto* preview = m_state.previewOf(index);
+        const bool violates = preview != nullptr && !preview->violations.empty();
+        auto text = entry.head;
+        auto label = entry.label;
+        const auto append = [](std::string& to, std::string_view gap, const std::string& part) {
+            to += part.empty() ? "" : fmt::format("{}{}", gap, part);
+        };
+        append(text, "  ", entry.detail);
+        append(text, " · ", violates ? m_page.pageText("violation") : "");
+        append(label, ", ", entry.route);
+        append(label, ", ", entry.remark);
+        constexpr std::array kinds{"row",  "row wrong",  "row faint",
+                                   "chip", "chip wrong", "chip faint"};
+        m_blocks.push_back({.kind = kinds.at((isChip ? 3U : 0U)
+                                             + (violates                   ? 1U
+                                                    : entry.remark.empty() ? 0U
+                                                                           : 2U)),
+                            .text = std::move(text),
+                            .input = fmt::format("row {}", index),
+                            .isOn = index == m_state.selected(),
+                            .label = std::move(label),
+                            .value = scenarioWordsOf(entry),
+                            .key = entry.number > 0 ? std::to_string(entry.number) : ""});
+    }
+
+    void addCommand(std::string text, StepCommand command)
+    {
+        if (!m_state.linesOf(command).empty()) {
+            m_blocks.push_back({command == StepCommand::Take ? "command first" : "command",
+                                std::move(text), inputOf(command)});
+        }
+    }
+
+    /// Lists what else can happen to a message, or the nodes to which a request can go.
+    void addOtherActs(const session::ChoiceEntry& entry)
+    {
+        using namespace faults::actions;
+        const auto& about = m_page.session->runInfo();
+        UiBlock more{.kind = "list", .text = m_page.pageText("More…"), .input = "act"};
+        if (entry.isSingleMessage()) {
+            for (const auto& [line, label] :
+                 menuActions(MenuSection::Message, {fmt::format("#{}", entry.choice.message.value)},
+                             Frontend::Page, m_page.translations.pictures.phrases.get())) {
+                more.options.emplace_back(line, label);
+            }
+        } else if (entry.choice.kind == session::Choice::Kind::Request) {
+            more.text = m_page.pageText("Send to…");
+            const auto state = m_page.session->state();
+            for (const auto& member : about.members) {
+                if (member.takesRequests) {
+                    more.options.emplace_back(
+                        render::requestLineOf(about, *state, entry.choice.name, member.id),
+                        m_page.nameOf(member.id));
+                }
+            }
+        }
+        if (more.options.size() > 1) {
+            m_blocks.push_back(std::move(more));
+        }
+    }
+
+    void addDetails()
+    {
+        const auto& entry = *m_state.selectedEntry();
+        m_blocks.push_back({"gap", " "});
+        addCommand(verbOfChoice(entry.choice, m_page.stage.vocabulary()), StepCommand::Take);
+        addCommand(m_page.pageText("Drop"), StepCommand::Drop);
+        m_list.allowed ? addCommand(m_page.pageText("Duplicate"), StepCommand::Duplicate)
+                       : addOtherActs(entry);
+        if (const auto* preview = m_state.previewOf(m_state.selected())) {
+            m_blocks.push_back({"preview", preview->outcome});
+            for (const auto& text : preview->violations) {
+                m_blocks.push_back({"preview wrong", text});
+            }
+            for (const auto& text : preview->details) {
+                m_blocks.push_back({"preview note", text});
+            }
+        }
+    }
+
+    const PageState& m_page;
+    const session::StepperState& m_state;
+    const session::ChoiceList& m_list;
+    UiBlocks m_blocks;
+};
+
+UiBlocks reviewedChoicesOf(const PageState& page)
+{
+    UiBlocks blocks{{"heading", page.pageText("Your choices")}};
+    for (std::size_t i = 0; const auto& choice : page.review->texts.choices) {
+        blocks.push_back({choice.remark.empty() ? "row faint" : "row",
+                          fmt::format("{}. {}{}{}", i + 1, choice.name,
+                                      choice.remark.empty() ? "" : " · ", choice.remark),
+                          fmt::format("reviewChoice {}", i), page.review->shownChoice == i});
+        ++i;
+    }
+    return blocks;
+}
+
+} // namespace
+
+UiBlocks choicesOf(const PageState& page)
+{
+    if (page.review) {
+        return reviewedChoicesOf(page);
+    }
+    return page.isStepping() && !page.hasSolvedPuzzle() ? ChoiceColumn(page).build() : UiBlocks();
+}
+
+UiBlocks reviewNarrationOf(const PageState& page)
+{
+    const auto& texts = page.review->texts;
+    UiBlocks blocks{{"text", texts.verdict}};
+    for (std::size_t i = 0; const auto& finding : texts.findings) {
+        blocks.push_back({"heading", finding.heading});
+        blocks.push_back({"link", finding.text, fmt::format("reviewFinding {}", i++)});
+    }
+    for (std::size_t side = 0; side < texts.runNames.size(); ++side) {
+        blocks.push_back({"heading", texts.runNames.at(side)});
+        for (const auto& line : page.review->moment.outcomes.at(side)) {
+            blocks.push_back({blocks.back().kind == "heading" ? "standing" : "note", line});
+        }
+    }
+    if (!texts.rule.empty()) {
+        blocks.push_back({"heading", page.pageText("The rule")});
+        blocks.push_back({"standing", texts.rule});
+        blocks.push_back({"note", texts.purposeOfRule});
+    }
+    return blocks;
+}
+
+} // namespace lightcone::web

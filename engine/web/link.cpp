@@ -36,6 +36,9 @@ lessons::AttemptState gradedAttemptOf(const std::string& text)
         attempt.task = index;
         attempt.mode = lessons::AttemptState::Mode::FreePlay;
         attempt.counts = true;
+        for (const auto& control : lesson->exercises.controls) {
+            attempt.chosen.push_back(control.initial);
+        }
     }
     return attempt;
 }

@@ -164,7 +164,7 @@ function create({kind, input}) {
     } else if (kind === "file") {
         made.onclick = () => element("file").click();
     } else if (input) {
-        made.onclick = ({detail}) => {
+        made.onclick = (/** @type {MouseEvent} */ {detail}) => {
             if (!made.getAttribute("aria-disabled")) {
                 send(made.dataset.input ?? "");
             }
@@ -173,7 +173,7 @@ function create({kind, input}) {
                 made.blur();
             }
         };
-        made.ondblclick = () => void (made.matches('.row, .chip') && !isTouched && send("take"));
+        made.ondblclick = () => void (made.matches(".row, .chip") && !isTouched && send("take"));
     }
     return made;
 }
@@ -262,7 +262,7 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
         chosen()?.scrollIntoView({block: "nearest"});
     }
     // On a phone, a task's text and buttons fill the column.
-    if (verdict() !== hadVerdict && mode === "free") {
+    if (verdict() !== hadVerdict && (mode === "free" || mode === "stepping")) {
         verdict()?.scrollIntoView({block: "nearest"});
     }
     if (menu.textContent && menu.textContent !== hadMenu && focused?.matches("#tools :focus-visible")) {
@@ -402,16 +402,21 @@ function inputsOfWork() {
     return knownWork && knownWork !== before ? [`work ${knownWork}`] : [];
 }
 
-/** Passes a key on, unless the focused control or the browser needs it. @param {KeyboardEvent} event */
+/**
+ * Passes a key on, unless the focused control or the browser needs it.
+ * @param {KeyboardEvent} event
+ */
 function passKey(event) {
     const name = event.key === " " ? "Space" : event.key.length === 1 ? event.key.toLowerCase() : event.key;
     const shifts = event.shiftKey && /^([a-z]|Arrow.*)$/.test(name);
     const key = `${event.ctrlKey || event.metaKey ? "Ctrl+" : ""}${shifts ? "Shift+" : ""}${name}`;
     const owner = /Space|Enter/.test(key) ? "button, a, input, select" : "input, select";
     const isTaken = key !== "Escape" && event.target instanceof Element && event.target.matches(owner);
-    const always = /^(Ctrl\+(Shift\+)?[zy]|(Shift\+)?(Arrow(Left|Right)|[a-z])|Page.*|Home|End|Space|Escape|[\d+-])$/;
     const hasList = /stepping|review/.test(document.body.dataset.mode ?? "");
-    if ((always.test(key) || (hasList && /^(Arrow(Up|Down)|Enter)$/.test(key))) && !isTaken && !event.altKey) {
+    const isKnown = /^(Ctrl\+(Shift\+)?[zy]|(Shift\+)?(Arrow(Left|Right)|[a-z]))$/.test(key)
+        || /^(Page.*|Home|End|Space|Escape|[\d+-])$/.test(key)
+        || (hasList && /^(Arrow(Up|Down)|Enter)$/.test(key));
+    if (isKnown && !isTaken && !event.altKey) {
         event.preventDefault();
         send(`key ${key}`);
     }

@@ -156,7 +156,10 @@ export class Reader {
         if (row) {
             await this.click(row);
             await this.rest();
-            await this.browser.click("#choices .command.first");
+            const isOther = await this.browser.ask((wanted) => wanted.startsWith("request")
+                && document.querySelector('#choices [aria-pressed="true"][data-value]').dataset.value !== wanted, line);
+            const receiver = isOther && line.match(/ to (\w+)$/)?.[1];
+            await (receiver ? this.pick("#choices .list", receiver) : this.browser.click("#choices .command.first"));
         } else {
             assert.ok(node, `${line} is not among\n${await this.browser.ask(() => document.querySelector("#choices").innerText)}`);
             await this.click(`select ${node}`);

@@ -106,7 +106,7 @@ await runTests(browser, {
         await reader.choose("deliver RequestVote from n1 to n2");
         await reader.click("select 2");
         await reader.sees("#menu", "Rule: ");
-        assert.match(await browser.ask(() => [...document.querySelectorAll("#menu .changed")].map((each) => each.innerText).join()), /term: 1/);
+        assert.match(await browser.ask(() => [...document.querySelectorAll("#menu .changed")].map((each) => each.innerText).join()), /term: \d → \d/);
         await reader.keepPicture("fields");
         assert.match(await reader.savedSession(), /\bhold #\d+/);
     },
@@ -148,7 +148,7 @@ await runTests(browser, {
     async "a user's text in the command line's link stays text"() {
         const file = join(folder, "own.scenario");
         const text = "<img src=x onerror=window.broken=1>";
-        writeFileSync(file, `# ${text}\n# task: ${text}\n#   choices: deliver; fire election\n#   goal: any(role == leader)\ncluster raft\nsay "Go."\n`);
+        writeFileSync(file, `# ${text}\n# task: ${text}\n#   choices: deliver; fire election\n#   goal: any(role == leader)\ncluster raft mistake=forgetsVote\nsay "Go."\n`);
         await reader.open(cli("export", file, "--to", "link", "--site", `file://${site}`).trim(), phone);
         await reader.sees("#narration", text);
         assert.equal(await browser.ask(() => window.broken ?? document.querySelector("img")), null);

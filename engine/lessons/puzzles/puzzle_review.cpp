@@ -137,6 +137,19 @@ private:
         return sentence("State: {values}", {fmt::to_string(fmt::join(values, "; "))});
     }
 
+    /// Returns true if the events end with a forced write that no sync has covered.
+    [[nodiscard]] bool waitsForDisk(std::size_t side, EventId first, EventId last) const
+    {
+        bool waits = false;
+        for (auto id = first; id <= last; ++id.value) {
+            const auto& event = traceOf(side)[id];
+            const bool forces = event.kind == trace::Kind::Write
+                && event.detail != static_cast<std::uint8_t>(node::Sync::Lazy);
+            waits = forces || (waits && event.kind != trace::Kind::Sync);
+        }
+        return waits;
+    }
+
     [[nodiscard]] std::vector<std::string> outcomeOf(const ComparedChoice& choice,
                                                      std::size_t side) const
     {
@@ -150,10 +163,12 @@ private:
         }
         if (choice.sendsOtherMessages) {
             const auto sends = session::sentMessagesOf(traceOf(side), act, last, m_vocabulary);
-            lines.push_back(sends.empty()
-                                ? sentence("No message is sent.")
-                                : render::fillNumbered(m_vocabulary.translate("Sends: {1}"),
-                                                       {fmt::to_string(fmt::join(sends, "; "))}));
+            lines.push_back(
+                sends.empty() ? sentence(waitsForDisk(side, act, last)
+                                             ? "No message is sent while the disk sync is pending."
+                                             : "No message is sent.")
+                              : render::fillNumbered(m_vocabulary.translate("Sends: {1}"),
+                                                     {fmt::to_string(fmt::join(sends, "; "))}));
         }
         if (!choice.otherValues.empty()) {
             lines.push_back(valuesOf(choice, side));

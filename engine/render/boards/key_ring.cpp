@@ -17,6 +17,7 @@ constexpr std::size_t maxNamedTokens = 12;
 constexpr std::size_t maxKeysOnRing = 120;
 constexpr std::size_t maxNamesOnRing = 40;
 constexpr double tokenDisc = 12; ///< the radius of a node on the large ring
+constexpr double tokenDot = 4; ///< its radius where discs with names have no room
 
 bool namesTokens(const KeyMap& map)
 {
@@ -184,11 +185,17 @@ private:
             }
         }
         const double radius = m_radius + keyRingWidth / 2 + tokenDisc + 7;
-        const double gap = (2 * tokenDisc + 2) / (2 * std::numbers::pi * radius);
-        if (gap * static_cast<double>(ends.size()) > 0.8) {
+        const auto gapOf = [&](double size) {
+            return (2 * size + 2) / (2 * std::numbers::pi * radius);
+        };
+        const auto fits = [&](double size) {
+            return gapOf(size) * static_cast<double>(ends.size()) <= 0.8;
+        };
+        const double size = fits(tokenDisc) ? tokenDisc : tokenDot;
+        if (!fits(size)) {
             return;
         }
-        places = spreadOnCircle(std::move(places), gap);
+        places = spreadOnCircle(std::move(places), gapOf(size));
         for (std::size_t i = 0; i < ends.size(); ++i) {
             const auto node = finalOwnerOf(*ends[i]);
             const auto edge = at(ends[i]->to, m_radius + keyRingWidth / 2);
@@ -197,26 +204,29 @@ private:
                 PathItem{{at(ends[i]->to, m_radius - keyRingWidth / 2), edge, centre},
                          {ownerColor(m_context.about, node), 2.2}});
             const auto first = m_context.drawing.items.size();
-            drawDisc(node, centre);
+            drawDisc(node, centre, size);
             m_context.drawing.assignKeys(first,
                                          fmt::format("token {} {}", node.value, ends[i]->to));
         }
     }
 
-    void drawDisc(NodeId id, Point centre)
+    void drawDisc(NodeId id, Point centre, double size)
     {
         const auto* node = m_context.state.node(id);
         const bool crashed = node != nullptr && node->life == trace::Life::Crashed;
         const HitTarget target{HitTarget::Kind::Node, {}, id};
         m_context.drawing.add(
             EllipseItem{centre,
-                        tokenDisc,
-                        tokenDisc,
+                        size,
+                        size,
                         {crashed ? ColorRole::Panel : ownerColor(m_context.about, id)},
                         true,
                         {ColorRole::Bad, 1.5, Dash::Dashed},
                         crashed},
             target);
+        if (size < tokenDisc) {
+            return;
+        }
         m_context.drawText({{centre.x, centre.y + 4},
                             m_context.about.nameOf(id),
                             crashed ? ColorRole::Bad : ColorRole::Panel,

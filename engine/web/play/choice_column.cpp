@@ -77,6 +77,7 @@ private:
         using Kind = session::ChoiceGroup::Kind;
         const auto& group = m_list.groups[index];
         const bool isBundle = group.kind == Kind::Heartbeats && group.deliverLines.size() > 1;
+        m_blocks.push_back({"gap", " "});
         m_blocks.push_back({.kind = "group",
                             .text = isBundle ? m_page.pageText("Routine messages") : group.title,
                             .color = group.color});
@@ -122,12 +123,23 @@ private:
     {
         const auto& choice = entry.choice;
         const auto& trace = *m_page.session->branch().trace;
-        const auto payload = entry.isSingleMessage() ? trace[choice.message].payload : nullptr;
-        return payload       ? fmt::format("{} from {} to {} #{}", payload->name(),
-                                           trace.about().nameOf(choice.from),
-                                           trace.about().nameOf(choice.node), choice.message.value)
-            : entry.isBundle ? std::string()
-                             : choice.line;
+        const auto node = trace.about().nameOf(choice.node);
+        if (const auto payload =
+                entry.isSingleMessage() ? trace[choice.message].payload : nullptr) {
+            return fmt::format("{} from {} to {} #{}", payload->name(),
+                               trace.about().nameOf(choice.from), node, choice.message.value);
+        }
+        switch (choice.kind) {
+        case session::Choice::Kind::Sync:
+            return fmt::format("fire {} disk", node);
+        case session::Choice::Kind::Timer:
+            return fmt::format("fire {} {}{}", node, choice.name,
+                               choice.about == 0 ? "" : fmt::format(" about={}", choice.about));
+        case session::Choice::Kind::ClientTimeout:
+            return fmt::format("fire {} retry", node);
+        default:
+            return entry.isBundle ? std::string() : choice.line;
+        }
     }
 
     void addEntry(std::size_t index, bool isChip)

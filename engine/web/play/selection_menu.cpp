@@ -101,10 +101,10 @@ private:
             const auto line =
                 std::ranges::find(text.lines, section, &render::ExplanationText::Line::part);
             if (line != text.lines.end()) {
-                const auto words = line->head + line->text;
-                m_blocks.push_back(
-                    {"note",
-                     section == Section::Rule ? m_page.pageText("Rule: {}", {words}) : words});
+                m_blocks.push_back({"note",
+                                    section == Section::Rule
+                                        ? m_page.pageText("Rule: {}", {line->head})
+                                        : line->head + line->text});
             }
         }
     }

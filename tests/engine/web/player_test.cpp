@@ -383,6 +383,22 @@ TEST(Player, ASmallStageHasRoomForNodesAndBoard)
     EXPECT_NE(reader.pictures[2].at("place").at(3), 0);
 }
 
+TEST(Player, ARingKeepsItsTokensOnAPhone)
+{
+    const auto source =
+        sourceFor(session::openRecording(LIGHTCONE_SOURCE_DIR "/resources/scenarios/partitioning/"
+                                                              "a_fourth_node_consistent.scenario")
+                      .value());
+    const auto ellipsesAt = [&](std::string_view size) {
+        Reader reader(source, size);
+        reader.send("step 5");
+        return std::ranges::count_if(reader.pictures.at(1).at("shapes").as_array(),
+                                     [](const auto& shape) { return shape.at(0) == "ellipse"; });
+    };
+    EXPECT_GT(ellipsesAt("940 800"), 26);
+    EXPECT_EQ(ellipsesAt("390 420"), ellipsesAt("940 800"));
+}
+
 TEST(Player, HasAllItsWordsInChinese)
 {
     auto source = quiz();

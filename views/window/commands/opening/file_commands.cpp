@@ -83,7 +83,8 @@ QString suggestedFile(const QString& path)
         return QDir::home().filePath(QStringLiteral("run"));
     }
     const QFileInfo file(common::run::pathsIn(path).front());
-    const bool isInLibrary = file.dir().exists(QStringLiteral("../courses.txt"));
+    const bool isInLibrary = file.dir().exists(QStringLiteral("../courses.txt"))
+        || file.dir().exists(QStringLiteral("../scenarios/courses.txt")); // a shipped puzzle
     const bool isOwn = !isInLibrary && QFileInfo(file.absolutePath()).isWritable();
     return (isOwn ? file.absoluteDir() : QDir::home()).filePath(file.completeBaseName());
 }

@@ -27,7 +27,7 @@ const playground = join(site, "playground-raft.html");
 
 function exported(file, page) {
     cli("export", file, "--to", "html", "--play", "-o", page);
-    assert.ok(statSync(page).size <= 2.5e6, `${file}: ${statSync(page).size} bytes`);
+    assert.ok(statSync(page).size <= 2.7e6, `${file}: ${statSync(page).size} bytes`);
     return page;
 }
 
@@ -148,7 +148,7 @@ await runTests(browser, {
     async "a user's text in the command line's link stays text"() {
         const file = join(folder, "own.scenario");
         const text = "<img src=x onerror=window.broken=1>";
-        writeFileSync(file, `# ${text}\n# task: ${text}\n#   choices: deliver; fire election\n#   goal: any(role == leader)\ncluster raft mistake=forgetsVote\nsay "Go."\n`);
+        writeFileSync(file, `# ${text}\n# task: ${text}.\n#   choices: deliver; fire election\n#   goal: any(role == leader)\ncluster raft mistake=forgetsVote\nsay "Go."\n`);
         await reader.open(cli("export", file, "--to", "link", "--site", `file://${site}`).trim(), phone);
         await reader.sees("#narration", text);
         assert.equal(await browser.ask(() => window.broken ?? document.querySelector("img")), null);

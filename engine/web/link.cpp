@@ -92,11 +92,13 @@ Result<std::string> linkTo(const LinkRequest& request)
     if (const auto fits = checkSessionOfPage(text, protocol); !fits) {
         return fits.error();
     }
-    return Result<std::string>(
-        boost::system::in_place_value,
-        fmt::format("{}{}#run={}", *site,
-                    hrefOf(pageOfRun(request.resources, request.session, protocol)),
-                    compressToBase64Url(text)));
+    const auto page = pageOfRun(request.resources, request.session, protocol);
+    // A shipped lesson without a cursor or an action begins at its first text.
+    const bool isUntouched = !page.lesson.empty() && !session::readMetadata(request.session).opensAt
+        && session::withMetadata(request.session, {}) == language::readText(page.lesson);
+    return Result<std::string>(boost::system::in_place_value,
+                               *site + hrefOf(page.path)
+                                   + (isUntouched ? "" : "#run=" + compressToBase64Url(text)));
 }
 
 } // namespace lightcone::web

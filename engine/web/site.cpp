@@ -329,19 +329,19 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
 
 } // namespace
 
-std::string pageOfRun(const std::filesystem::path& resources, std::string_view session,
-                      const std::string& protocol)
+PageOfRun pageOfRun(const std::filesystem::path& resources, std::string_view session,
+                    const std::string& protocol)
 {
     const auto scenarios = resources / "scenarios";
     const auto firstLine = session.substr(0, session.find('\n'));
     for (const auto& folder : {scenarios, resources / lessons::puzzleFolderName}) {
         for (const auto& entry : session::loadLibrary(folder)) {
             if (entry.protocol == protocol && firstLine == "# " + entry.title) {
-                return pageOfLesson(entry.file, scenarios).generic_string();
+                return {pageOfLesson(entry.file, scenarios).generic_string(), entry.file};
             }
         }
     }
-    return pageOfPlayground(protocol);
+    return {pageOfPlayground(protocol)};
 }
 
 Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem::path& folder,

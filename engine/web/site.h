@@ -27,9 +27,15 @@ struct SiteOptions
 Result<std::size_t> writeSite(const SiteOptions&, const std::filesystem::path& folder,
                               const Progress&);
 
+struct PageOfRun
+{
+    std::string path; ///< from the site's folder
+    std::filesystem::path lesson{}; ///< empty for a playground
+};
+
 /// Returns the page of the shipped site that opens a session: that of the lesson or puzzle with the
 /// same title, or else the protocol's playground.
-std::string pageOfRun(const std::filesystem::path& resources, std::string_view session,
-                      const std::string& protocol);
+PageOfRun pageOfRun(const std::filesystem::path& resources, std::string_view session,
+                    const std::string& protocol);
 
 } // namespace lightcone::web

@@ -169,7 +169,7 @@ function create({kind, input}) {
                 send(made.dataset.input ?? "");
             }
             // After a click, Enter and Space belong to the list of choices again.
-            if (detail > 0 && document.body.dataset.mode === "stepping") {
+            if (detail > 0 && (document.body.dataset.mode === "stepping" || input === "manual")) {
                 made.blur();
             }
         };
@@ -245,7 +245,8 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     const verdict = () => element("narration").querySelector(".answer, .wrong, .standing + .bar");
     const chosen = () => element("choices").querySelector(':is(.row, .chip)[aria-pressed="true"]');
     const [before, hadMenu, hadVerdict] = [beginning(), menu.textContent, verdict()];
-    const chosenBefore = chosen()?.textContent;
+    const count = () => element("choices").querySelector(".count")?.textContent;
+    const [chosenBefore, countBefore] = [chosen()?.textContent, count()];
     Object.entries(parts).forEach(([name, blocks]) => fillPart(element(name), blocks));
     Object.assign(document.body.dataset, {mode, progress, step});
     if (menu.textContent) {
@@ -257,7 +258,9 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     if (beginning() !== before && (element("notice").textContent || parts.narration)) {
         column.scrollTop = 0;
     }
-    if (chosenBefore && chosen()?.textContent !== chosenBefore) {
+    if (count() !== countBefore && countBefore) {
+        element("choices").querySelector(".count")?.scrollIntoView({block: "nearest"});
+    } else if (chosenBefore && chosen()?.textContent !== chosenBefore) {
         element("choices").querySelector(".command")?.scrollIntoView({block: "nearest"});
         chosen()?.scrollIntoView({block: "nearest"});
     }
@@ -408,15 +411,19 @@ function inputsOfWork() {
  */
 function passKey(event) {
     const name = event.key === " " ? "Space" : event.key.length === 1 ? event.key.toLowerCase() : event.key;
-    const shifts = event.shiftKey && /^([a-z]|Arrow.*)$/.test(name);
+    const shifts = event.shiftKey && /^([a-z]|Arrow.*|Enter)$/.test(name);
     const key = `${event.ctrlKey || event.metaKey ? "Ctrl+" : ""}${shifts ? "Shift+" : ""}${name}`;
     const owner = /Space|Enter/.test(key) ? "button, a, input, select" : "input, select";
     const isTaken = key !== "Escape" && event.target instanceof Element && event.target.matches(owner);
     const hasList = /stepping|review/.test(document.body.dataset.mode ?? "");
     const isKnown = /^(Ctrl\+(Shift\+)?[zy]|(Shift\+)?(Arrow(Left|Right)|[a-z]))$/.test(key)
         || /^(Page.*|Home|End|Space|Escape|[\d+-])$/.test(key)
-        || (hasList && /^(Arrow(Up|Down)|Enter)$/.test(key));
-    if (isKnown && !isTaken && !event.altKey) {
+        || (hasList && /^(Arrow(Up|Down)|(Shift\+)?Enter)$/.test(key));
+    const requests = element("tools").querySelector('select[data-input="act"]');
+    if (key === "r" && hasList && !isTaken && requests instanceof HTMLElement) {
+        event.preventDefault();
+        requests.focus();
+    } else if (isKnown && !isTaken && !event.altKey) {
         event.preventDefault();
         send(`key ${key}`);
     }

@@ -87,7 +87,7 @@ await runTests(browser, {
         await reader.choose("fire n1 election");
         const requests = () => browser.ask(() => document.querySelectorAll('[data-value^="RequestVote"]').length);
         const before = await requests();
-        for (const [key, modifiers, change] of [["u", 0, 1], ["d", 0, 0], ["z", 2, 1], ["ArrowDown", 0, 1], ["Enter", 0, 0]]) {
+        for (const [key, modifiers, change] of [["u", 0, 1], ["d", 0, 0], ["z", 2, 1], ["ArrowDown", 0, 1], ["Enter", 0, 0], ["Enter", 8, -before]]) {
             await browser.press(key, modifiers);
             await reader.rest();
             assert.equal(await requests(), before + change, key);
@@ -130,6 +130,10 @@ await runTests(browser, {
         await reader.pick('[data-input="variant 0"]', "With pre-vote, check quorum and batching");
         await reader.choose("fire n1 election");
         await reader.sees("#choices", "PreVote");
+        await reader.pick('[data-input="variant 0"]', "1");
+        await reader.click("previous");
+        await reader.sees("#choices", "PreVote");
+        assert.doesNotMatch(await textOf('#tools [data-input="act"]'), /n6/);
     },
 
     async "the command line's link to a puzzle shows its goal and its verdict"() {

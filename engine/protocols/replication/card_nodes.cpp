@@ -51,7 +51,8 @@ void describeNodes(node::Pictures& pictures)
                          {"put", "", "put x 2"},
                          {"get", "", "get x"},
                          {"putOver", "strategy=quorum", "putOver x 1"},
-                         {"deleteOver", "strategy=quorum", "deleteOver x"}};
+                         {"deleteOver", "strategy=quorum", "deleteOver x"},
+                         {"cas", "strategy!=quorum", "cas x 1 2"}};
     pictures.traffic = {{"", "Clients write 8 keys, and read them twice as often.",
                          R"(arrivals=even keys=8 mix="put:1 get:2")", 30,
                          "clientTimeout=300ms clientPatience=2s"}};

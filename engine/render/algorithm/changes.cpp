@@ -110,9 +110,10 @@ std::vector<describe::FieldShape> fieldsByImportance(const describe::Value& reco
 
 } // namespace
 
-std::vector<FieldText> fieldsOf(const describe::Value& record, const describe::Value& before,
+std::vector<FieldText> fieldsOf(const describe::Value& value, const describe::Value& before,
                                 const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
+    const auto& record = value.held(); // A message is one alternative of its protocol's variant.
     if (!record.exists() || record.kind() != describe::ShapeKind::Record) {
         return {};
     }

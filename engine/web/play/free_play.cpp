@@ -72,10 +72,11 @@ private:
             newest =
                 formatEpisode(std::get<explain::episodes::Episode>(all.back()), m_about, words);
         }
+        const auto status = fmt::format(
+            "{} ", fmt::join(formatClusterStatus(m_page.episodeLog, m_about, words), " "));
+        const bool isPast = m_session.cursor().event < m_session.end().event;
         m_blocks.push_back(
-            {"present",
-             fmt::format("{} ",
-                         fmt::join(formatClusterStatus(m_page.episodeLog, m_about, words), " "))});
+            {"present", isPast ? m_page.pageText("At the end: {}", {status}) : status});
         m_blocks.push_back({"newest",
                             fmt::format("{}{}{}", newest.title, newest.lines.empty() ? " " : " · ",
                                         fmt::join(newest.lines, " "))});
@@ -92,6 +93,9 @@ private:
                 list.options.emplace_back(std::to_string(list.options.size()), option);
             }
             m_blocks.push_back(std::move(list));
+        }
+        if (m_page.replacedRun) {
+            m_blocks.push_back({"link", m_page.pageText("Back to the previous run"), "previous"});
         }
         m_blocks.push_back(
             {"button", m_page.pageText("Manual stepping"), "manual", m_page.isStepping()});
@@ -142,7 +146,11 @@ private:
         }
         UiBlock samples{.kind = "list", .text = m_page.pageText("Send a request…"), .input = "act"};
         for (const auto& sample : render::requestSamplesOf(m_about)) {
-            samples.options.emplace_back(render::requestLineOf(m_about, *m_state, sample), sample);
+            // A sample can name a spare node that this run lacks.
+            if (auto line = render::requestLineOf(m_about, *m_state, sample);
+                m_session.view().current()->normalizeAct(line)) {
+                samples.options.emplace_back(std::move(line), sample);
+            }
         }
         m_blocks.push_back(std::move(samples));
         m_blocks.push_back(

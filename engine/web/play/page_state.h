@@ -38,6 +38,14 @@ struct PageState
     PageStepper stepper{};
     std::optional<ShownReview> review{};
     PlaygroundVariants variants{};
+    /// The playground's last run with a reader's actions, after another run has replaced it.
+    struct ReplacedRun
+    {
+        std::string session;
+        scenario::parser::Scenario lesson;
+        std::vector<PlaygroundVariants::Field> fields;
+    };
+    std::optional<ReplacedRun> replacedRun{};
     render::HitTarget selected{};
     /// The current branch's injected bug, as an index into the card's list.
     std::optional<std::size_t> mistake{};

@@ -173,6 +173,7 @@ bool Player::Page::handleLessonInput(std::string_view verb, const Arguments& arg
     } else if (verb == "automatic") {
         telling.setAutoplay(!telling.isAutoplay());
     } else if (verb == "restart") {
+        keepReplacedRun();
         restart();
     } else if (verb == "free" && telling.hasEnded()) {
         playFreely();

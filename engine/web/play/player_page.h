@@ -48,6 +48,8 @@ private:
     Result<void> begin(const std::string& text);
     void restart();
     void restartPlayground();
+    void keepReplacedRun();
+    void returnToReplacedRun();
     void resume(const std::string& work, std::string_view attempt = {});
     void keepWork();
     void openRun(std::string_view text, bool isLink);

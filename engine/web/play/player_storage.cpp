@@ -1,4 +1,5 @@
 /// The runs that a page begins, keeps, saves and opens.
+#include "engine/core/ascii.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/screen_figure.h"
 #include "engine/session/runner/recording.h"
@@ -75,6 +76,7 @@ void Player::Page::restartPlayground()
 
 void Player::Page::chooseVariant(std::size_t field, std::size_t option)
 {
+    keepReplacedRun();
     variants.fields.at(field).chosen = option;
     std::size_t index = 0;
     for (const auto& each : variants.fields) {
@@ -135,8 +137,8 @@ bool Player::Page::openAttempt(const RunLink& link)
             != lessons::TaskGrade::Outcome::OtherRun;
     };
     const bool isOwn = firstLineOf(link.session) == firstLineOf(own.text) && isOwnRun();
-    const auto told = isOwn ? Result<scenario::parser::Scenario>(own) : withoutActs(link.session);
-    const auto plan = told ? scenario::parser::preparePlan(*told) : told.error();
+    const auto judged = isOwn ? Result<scenario::parser::Scenario>(own) : withoutActs(link.session);
+    const auto plan = judged ? scenario::parser::preparePlan(*judged) : judged.error();
     if (!plan || !begin(lessons::restartedSession(**plan, link.session, {}, true))) {
         return false;
     }
@@ -144,7 +146,7 @@ bool Player::Page::openAttempt(const RunLink& link)
     if (!machine().attempt().task) {
         return false;
     }
-    lesson = *told;
+    lesson = *judged;
     m_ownLesson = isOwn ? std::nullopt : std::optional(own);
     if (const auto event = session::readMetadata(link.session).opensAt;
         event >= machine().lessonEnd().event && event < session->end().event) {
@@ -202,6 +204,7 @@ void Player::Page::openWithSettings(std::string_view settings)
     auto parsed =
         plan ? scenario::parser::parseScenario(textOf((*plan)->scenario, false)) : plan.error();
     if (parsed) {
+        keepReplacedRun();
         lesson = std::move(*parsed);
         restart();
     } else {
@@ -238,7 +241,7 @@ void Player::Page::saveFigure(LiveStage::Picture picture)
 {
     session->pause();
     const auto title = translations.translate(session->runInfo().card.title);
-    sendFile(m_name + ".svg",
+    sendFile(fmt::format("{}-{}.svg", m_name, ascii::lowerCase(stage.nameOf(picture))),
              toSvg(render::withTitle(stage.figureOf(picture, *session), title,
                                      stage.nameOf(picture), render::SvgMeasure()),
                    m_palette, title));
@@ -262,6 +265,22 @@ void Player::Page::save()
     sendFile(m_name + ".scenario", text);
 }
 
+void Player::Page::keepReplacedRun()
+{
+    if (!isLesson() && session->view().canUndo) {
+        replacedRun = {sessionText(), lesson, variants.fields};
+    }
+}
+
+void Player::Page::returnToReplacedRun()
+{
+    auto replaced = std::exchange(replacedRun, {}).value();
+    keepReplacedRun();
+    lesson = std::move(replaced.lesson);
+    variants.fields = std::move(replaced.fields);
+    openRun(replaced.session, false);
+}
+
 bool Player::Page::handleStorageInput(std::string_view verb, const Arguments& arguments)
 {
     if (verb == "share") {
@@ -278,6 +297,8 @@ bool Player::Page::handleStorageInput(std::string_view verb, const Arguments& ar
                verb == "variant" && field) {
         chooseVariant(*field,
                       arguments.index(variants.fields[*field].options.size(), 1).value_or(0));
+    } else if (verb == "previous" && replacedRun) {
+        returnToReplacedRun();
     } else if (verb == "link" || verb == "open") {
         openRun(arguments.text, verb == "link");
     } else if (verb == "work" && (isLesson() || m_ownLesson)) {

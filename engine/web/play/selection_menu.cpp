@@ -198,6 +198,9 @@ private:
             addMore(actions);
         }
         addExplanation(text, {Section::Summary, Section::DeliveryOutcome});
+        if (const auto step = render::enclosingStep(m_trace, message)) {
+            addExplanation(explainStep(context(), step), {Section::Rule});
+        }
         if (const auto& payload = m_trace[message].payload) {
             addFields(payload->describe());
         }

@@ -56,9 +56,8 @@ TEST_F(CliTest, ALinkNeedsASiteAndLeadsToThePageOfItsLesson)
     EXPECT_NE(cli(command + site + " --until 1ms").out, cli(command + site).out);
     for (const auto& [file, page] : {std::pair("puzzles/two_leaders", "puzzles/two_leaders"),
                                      std::pair("scenarios/raft/one_server", "raft/one_server")}) {
-        EXPECT_THAT(
-            cli(shipped + file + ".scenario" + site).out,
-            testing::StartsWith(std::string("https://example.org/course/") + page + ".html#"));
+        EXPECT_THAT(cli(shipped + file + ".scenario" + site).out,
+                    testing::Eq(std::string("https://example.org/course/") + page + ".html\n"));
     }
 }
 

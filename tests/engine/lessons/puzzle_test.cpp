@@ -174,7 +174,8 @@ TEST(PuzzleComparison, SkipsAnImpossibleChoiceAndGoesOn)
     const LoadedPuzzle puzzle("said_too_soon");
     const auto review = reviewOf(comparisonOf(puzzle, puzzle.task().solution), {});
     EXPECT_THAT(review.choices[1].moment.outcomes[0], testing::Contains(HasSubstr("Commit")));
-    EXPECT_THAT(review.choices[1].moment.outcomes[1], testing::Contains("No message is sent."));
+    EXPECT_THAT(review.choices[1].moment.outcomes[1],
+                testing::Contains("No message is sent while the disk sync is pending."));
     EXPECT_EQ(review.choices[2].remark, "impossible without the bug");
     EXPECT_THAT(review.choices[2].moment.outcomes[1],
                 ElementsAre("Impossible: no such message is in flight"));

@@ -383,6 +383,22 @@ TEST(Player, ASmallStageHasRoomForNodesAndBoard)
     EXPECT_NE(reader.pictures[2].at("place").at(3), 0);
 }
 
+TEST(Player, AMessageShowsItsFieldsAndTheRuleThatSentIt)
+{
+    Reader reader(runOf("cluster raft nodes=3 preVote=false\nrun 1ms\n"));
+    for (const auto* input : {"manual", "act fire n1 election"}) {
+        reader.send(input);
+    }
+    for (const auto& shape : reader.pictures.at(0).at("shapes").as_array()) {
+        if (const std::string text(shape.at(1).as_string()); text.starts_with("RequestVote")) {
+            reader.send("tap " + reader.placeOf(text));
+            break;
+        }
+    }
+    EXPECT_THAT(reader.texts("menu"), AllOf(HasSubstr("\nterm: "), HasSubstr("\nRule: ")))
+        << reader.texts();
+}
+
 TEST(Player, ARingKeepsItsTokensOnAPhone)
 {
     const auto source =

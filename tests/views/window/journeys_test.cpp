@@ -114,6 +114,9 @@ TEST_P(JourneyInEachProtocol, TheCardAndTheOverviewNameWhatFaultsPrevent)
         runLine(line);
         awaitRunTime(100ms);
     }
+    if (GetParam() == std::string("partitioning")) {
+        runLine("crash " + second); // A router that is only cut off still takes requests.
+    }
     awaitRunTime(1s);
     clickButtonAtOnce("Repair all");
     ASSERT_TRUE(waitUntil([this] { return bool(lastEventOf(trace::Kind::Restart)); }));
@@ -320,12 +323,13 @@ TEST_F(Journey, AFailoverOfRealNodesIsExportedFromAPausedView)
             return role != nullptr && role->name() == "leader";
         });
     ASSERT_NE(leader, run().state()->nodes.end());
+    const auto name = q(run().trace()->about().nameOf(leader->id));
     nodes.stop(leader->id);
     EXPECT_TRUE(waitUntil([this] { return q(visibleText()).contains("took over"); }))
         << visibleText();
-    EXPECT_TRUE(waitUntil([this] {
-        return q(visibleText()).contains("Every request needs a leader");
-    })) << visibleText();
+    // A leader that stops hands over within milliseconds, but its clients still try it.
+    EXPECT_TRUE(waitUntil([&] { return q(visibleText()).contains("No response from " + name); }))
+        << visibleText();
 
     pressKeyOf("stepBack");
     ASSERT_TRUE(waitUntil([this] { return run().trace()->size() > run().eventCount() + 20; }));

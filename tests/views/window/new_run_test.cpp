@@ -90,6 +90,7 @@ TEST_F(NewRunWithTraffic, SingleMessagesBeginAsInThePlaygroundOfAPage)
         auto* dialog = window.findChildren<pages::start::NewRunDialog*>().back();
         dialog->selectProtocol(QString::fromStdString(card.id));
         dialog->seed().setValue(1);
+        QCoreApplication::processEvents();
         const auto expectSameRun = [&] {
             const auto own = dialog->scenario().toStdString();
             const auto ofPage = singleMessageScenario(form, card, chosen);

@@ -34,6 +34,7 @@ class PuzzleWindow : public SteppingWindow
 protected:
     PuzzleWindow()
         : SteppingWindow([](Services& services) {
+            services.resources = QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources");
             services.lessonGroups = [](const QString& language) {
                 return std::vector{
                     puzzlesGroup(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), language)};
@@ -186,9 +187,9 @@ TEST_F(PuzzleWindow, ALinkHasTheAttemptAndNeedsASite)
     const auto text =
         qUncompress(QByteArray("\0\1\0\0", 4)
                     + QByteArray::fromBase64(link.at(1).toLatin1(), QByteArray::Base64UrlEncoding));
-    EXPECT_THAT(text.toStdString(),
-                AllOf(HasSubstr("#: attempt 0"), HasSubstr(" fire n1 election\n"),
-                      Not(HasSubstr("solution:"))));
+    EXPECT_THAT(
+        text.toStdString(),
+        AllOf(HasSubstr("#: attempt 0"), HasSubstr(" n1 election\n"), Not(HasSubstr("solution:"))));
 }
 
 TEST_F(PuzzleWindow, UndoAndHintsCostNothing)

@@ -219,7 +219,12 @@ TEST_F(OneRequest, WithoutOneStepsBackAndForwardHaveTheSameStops)
     std::vector<EventId> seen{run().cursor().event()};
     for (int i = 0; i < 8; ++i) {
         window().actions()["step"]->trigger();
-        ASSERT_TRUE(waitUntil([&] { return run().cursor().event() > seen.back(); }));
+        // The window continues a step that shows nothing, such as a disk sync.
+        ASSERT_TRUE(waitUntil([&] {
+            const auto event = run().cursor().event();
+            return event > seen.back() && !run().snapshot().running
+                && previousStop(*run().trace(), event, run().stepper().stopRules()) >= seen.back();
+        }));
         seen.push_back(run().cursor().event());
     }
     ASSERT_GT(seen.back().value - seen.front().value, 8U) << "a step has several events";

@@ -35,9 +35,9 @@ void Menus::addMenus(const PanelSet& panels)
             {"startPage", "newRun", "ownNodes", "startCluster", "connect", "health?", "", "open",
              "recent", "mapping?", "chooseRun?", "recover", "flightRecorder", "", "saveScenario",
              "saveScenarioAs", "export", "", "quit"});
-    addMenu(tr("&Edit"),
-            {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "",
-             "copyLink?", "site?", "", "note"});
+    addMenu(
+        tr("&Edit"),
+        {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyLink?", "pasteText", "", "note"});
     addMenu(tr("&Run"), {"play",    "step",    "stepBack",    "toStart",  "toEnd",
                          "lesson?", "",        "byHand",      "until",    "find",
                          "shrink?", "follow?", "judge?",      "",         "fork",

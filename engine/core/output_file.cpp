@@ -10,7 +10,9 @@
 #include <poll.h>
 #include <streambuf>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <system_error>
+#include <tuple>
 #include <unistd.h>
 #include <utility>
 #include <vector>
@@ -182,6 +184,21 @@ std::optional<fs::path> endOfLinks(fs::path path)
     return std::nullopt;
 }
 
+/// Gives a file the access list of another one, in place of the list that it got from its folder.
+/// The result is an errno or 0.
+int copyAccessList(const fs::path& from, int to)
+{
+    constexpr const char* name = "system.posix_acl_access";
+    constexpr std::size_t maxAttributeBytes = 65536; // as Linux
+    std::vector<char> list(maxAttributeBytes);
+    const auto size = ::getxattr(from.c_str(), name, list.data(), list.size());
+    if (size <= 0) {
+        ::fremovexattr(to, name);
+        return 0;
+    }
+    return ::fsetxattr(to, name, list.data(), static_cast<std::size_t>(size), 0) == 0 ? 0 : errno;
+}
+
 /// Replaces a file's content by that of another one; the result is an errno or 0.
 int copyAll(int from, int to, off_t size)
 {
@@ -349,10 +366,18 @@ private:
         if (!m_old) {
             return 0;
         }
-        // A new owner must not get the old one's special bits.
-        const mode_t kept =
-            ::fchown(file.number(), m_old->st_uid, m_old->st_gid) == 0 ? 07777 : 0777;
-        return ::fchmod(file.number(), m_old->st_mode & kept) == 0 ? 0 : errno;
+        // A new owner must not get the old one's special bits, but can often keep the group.
+        const bool keepsOwner = ::fchown(file.number(), m_old->st_uid, m_old->st_gid) == 0;
+        if (!keepsOwner) {
+            std::ignore = ::fchown(file.number(), static_cast<uid_t>(-1), m_old->st_gid);
+        }
+        if (const auto error = copyAccessList(m_target, file.number()); error != 0) {
+            return error;
+        }
+        const bool hasMode =
+            ::fchmod(file.number(), m_old->st_mode & (keepsOwner ? 07777 : 0777)) == 0;
+        // A file system without modes refuses: FAT with EPERM, and others as unsupported.
+        return hasMode || errno == EOPNOTSUPP || errno == ENOSYS || errno == EPERM ? 0 : errno;
     }
 
     Result<void> replaceOld(off_t size)

@@ -8,11 +8,13 @@
 #include <csignal>
 #include <fcntl.h>
 #include <fstream>
+#include <grp.h>
 #include <iostream>
 #include <sstream>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <thread>
 #include <unistd.h>
 
@@ -84,6 +86,48 @@ TEST_F(OutputFileTest, KeepsPermissions)
     ASSERT_TRUE(writeFile(path, "new"));
     EXPECT_EQ(contentOf(path), "new");
     EXPECT_EQ(fs::status(path).permissions(), fs::perms::owner_read | fs::perms::owner_write);
+}
+
+TEST_F(OutputFileTest, KeepsTheAccessList)
+{
+    // The kernel's format: a version, then a tag, rights and an id for the owner, the user 61001,
+    // the group, the mask and others.
+    const std::vector<std::uint16_t> list{2,      0,      1,  6, 0xFFFF, 0xFFFF, 2,  6,
+                                          61001,  0,      4,  0, 0xFFFF, 0xFFFF, 16, 6,
+                                          0xFFFF, 0xFFFF, 32, 0, 0xFFFF, 0xFFFF};
+    const auto* name = "system.posix_acl_access";
+    const auto path = folder / "shared";
+    ASSERT_TRUE(writeFile(path, "old"));
+    if (::setxattr(path.c_str(), name, list.data(), 2 * list.size(), 0) != 0) {
+        GTEST_SKIP() << "this file system has no access lists";
+    }
+    ASSERT_TRUE(writeFile(path, "new"));
+    std::vector<std::uint16_t> kept(list.size());
+    ::getxattr(path.c_str(), name, kept.data(), 2 * kept.size());
+    EXPECT_EQ(kept, list);
+}
+
+TEST_F(OutputFileTest, KeepsTheGroupWhenAColleagueSaves)
+{
+    constexpr gid_t team = 61010;
+    const auto path = folder / "shared";
+    ASSERT_TRUE(writeFile(path, "old"));
+    if (::chown(path.c_str(), 61001, team) != 0) {
+        GTEST_SKIP() << "only root can act as two users";
+    }
+    fs::permissions(folder, fs::perms::all);
+    fs::permissions(path, fs::perms::group_write, fs::perm_options::add);
+    const auto saveAsColleague = [&] {
+        const bool isColleague =
+            ::setgroups(1, &team) == 0 && ::setgid(61002) == 0 && ::setuid(61002) == 0;
+        ::_exit(isColleague && writeFile(path, "new") ? 0 : 1);
+    };
+    EXPECT_EXIT(saveAsColleague(), testing::ExitedWithCode(0), "");
+    using Status = struct stat;
+    Status status{};
+    ::stat(path.c_str(), &status);
+    EXPECT_EQ(status.st_gid, team);
+    EXPECT_EQ(contentOf(path), "new");
 }
 
 TEST_F(OutputFileTest, WritesToTheEndOfSymbolicLinks)

@@ -43,6 +43,7 @@ void mergeSpanPieces(std::vector<TracedSpan>& spans)
         last->parent = last->parent.empty() ? span.parent : last->parent;
         last->remote = last->remote.empty() ? span.remote : last->remote;
         last->failed = last->failed || span.failed;
+        last->reason = last->reason.empty() ? span.reason : last->reason;
     }
     spans = std::move(merged);
 }
@@ -364,7 +365,8 @@ private:
     {
         const auto& span = m_spans[i];
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
-            + (span.failed ? ", failed" : "");
+            + (span.failed ? ", failed" : "")
+            + (span.failed && !span.reason.empty() ? ": " + span.reason : "");
         return {
             nodeOf(span), span.location,
             time < latestStamp ? std::optional(Timestamp{

@@ -23,6 +23,7 @@ struct TracedSpan
     std::optional<Timestamp> start{};
     std::optional<Duration> length{};
     bool failed = false;
+    std::string reason{}; ///< why the span failed; may be empty
     bool follows = false; ///< true if the parent does not wait for this span
     bool shared = false; ///< true for the server's half of a span whose id the client created
 };

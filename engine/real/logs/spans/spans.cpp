@@ -110,7 +110,8 @@ TracedSpan openTelemetrySpanOf(Json json, const std::string& service)
                     .start =
                         spanStampOf(eitherMember(json, "startTimeUnixNano", "start_time_unix_nano"),
                                     Duration(1)),
-                    .failed = code == "2" || code == "STATUS_CODE_ERROR"};
+                    .failed = code == "2" || code == "STATUS_CODE_ERROR",
+                    .reason = json["status"]["message"].text()};
     const auto end =
         spanStampOf(eitherMember(json, "endTimeUnixNano", "end_time_unix_nano"), Duration(1));
     if (span.start && end && end->time >= span.start->time) {
@@ -159,7 +160,8 @@ TracedSpan jaegerSpanOf(Json json, std::string service)
                     .kind = spanKindOf(spanAttribute(tags, "span.kind").raw()),
                     .start = spanStampOf(json["startTime"], spanMicrosecond),
                     .length = spanLengthOf(json["duration"]),
-                    .failed = spanAttribute(tags, "error").isTrue()};
+                    .failed = spanAttribute(tags, "error").isTrue(),
+                    .reason = spanAttribute(tags, "otel.status_description").text()};
     for (const auto reference : json["references"]) {
         const bool follows = reference["refType"].raw() == "FOLLOWS_FROM";
         if (spanIdOf(eitherMember(reference, "traceID", "traceId")) == span.trace
@@ -210,6 +212,7 @@ void harvestZipkin(Json list, DocumentSpans& harvest)
                      .start = spanStampOf(json["timestamp"], spanMicrosecond),
                      .length = spanLengthOf(json["duration"]),
                      .failed = json["tags"]["error"].kind() != Json::Kind::None,
+                     .reason = json["tags"]["error"].text(),
                      .shared = json["shared"].isTrue()});
     }
 }

@@ -41,9 +41,11 @@ struct CounterSample
     NodeId node;
     std::string name;
     std::int64_t value = 0;
+    std::string role{}; ///< if set, this is a change of the node's role, and no curve
 };
 
-/// Finds the changes of epochs and commit indices, without describing the rest of the states.
+/// Finds the changes of roles, epochs and commit indices, without describing the rest of the
+/// states.
 class CounterReader final : public StateRecorder, public FieldFilter
 {
 public:
@@ -87,7 +89,8 @@ public:
 
     [[nodiscard]] bool wants(const describe::FieldShape& field) const override
     {
-        return field.facet == describe::Facet::Epoch || field.facet == describe::Facet::Committed;
+        return field.facet == describe::Facet::Epoch || field.facet == describe::Facet::Committed
+            || field.facet == describe::Facet::Role;
     }
 
     void recordFlight(EventId, EventId, Instant, bool) override { }
@@ -109,7 +112,8 @@ private:
         auto& known = m_known[node];
         if (known.shape != shape) {
             known = {shape};
-            for (const auto facet : {describe::Facet::Epoch, describe::Facet::Committed}) {
+            for (const auto facet :
+                 {describe::Facet::Epoch, describe::Facet::Committed, describe::Facet::Role}) {
                 if (const auto index = shape ? shape->fieldWith(facet) : std::nullopt) {
                     known.fields.push_back(*index);
                 }
@@ -120,6 +124,11 @@ private:
 
     void add(EventId event, NodeId member, const std::string& name, const describe::Value& value)
     {
+        if (value.exists() && value.kind() == describe::ShapeKind::Enum) {
+            // A restart can repeat the role, so the writer drops the repetitions.
+            changes.push_back({event, member, name, 0, std::string(value.name())});
+            return;
+        }
         if (!value.exists() || !value.isNumber()) {
             return;
         }
@@ -165,7 +174,7 @@ public:
         if (written && m_excerpt->last >= m_excerpt->first) {
             writeCurves(m_excerpt->last);
         }
-        closeOperations();
+        closeSpans();
         *m_out << "\n]}\n";
         return written;
     }
@@ -231,33 +240,71 @@ private:
         return std::clamp(gap, minimum, maximum);
     }
 
-    void slice(EventId id, const Event& event, int thread, const char* category)
+    /// A slice carries its own end of an arrow. Perfetto would bind a separate flow event to the
+    /// last of several slices that begin together.
+    void slice(EventId id, const Event& event, int thread, const char* category, EventId arrow = {})
     {
         row(fmt::format(
-            R"("ph":"X","cat":"{}","name":{},"pid":{},"tid":{},"ts":{},"dur":{},"args":{{"event":{},"cause":{}{},"payload":{}}})",
-            category, jsonText(m_formatter.sentence(event)), process(event.node), thread,
-            microseconds(event.at), microseconds(Instant(length(id, event))), id.value,
-            event.cause.value,
+            R"("ph":"X","cat":"{}","name":{},"pid":{},"tid":{},"ts":{},"dur":{}{},"args":{{"event":{},"cause":{}{},"payload":{}}})",
+            category, jsonText(m_formatter.sentenceWithLogLine(event)), process(event.node), thread,
+            microseconds(event.at), microseconds(Instant(length(id, event))),
+            arrow ? fmt::format(R"(,"bind_id":"{:#x}","{}":true)", arrow.value,
+                                arrow == id ? "flow_out" : "flow_in")
+                  : "",
+            id.value, event.cause.value,
             isCauseGuessed(*m_excerpt->trace, id)   ? R"(,"causeIsGuess":true)"
                 : isInferred(*m_excerpt->trace, id) ? R"(,"inferred":true)"
                                                     : "",
             jsonText(m_formatter.payloadText(event))));
     }
 
-    void flow(char phase, EventId message, const Event& at, int thread)
+    /// Ends the node's span on a track, and begins one with this name unless the name is empty.
+    void switchSpan(NodeId node, const std::string& track, const std::string& name, Instant at)
     {
-        row(fmt::format(
-            R"("ph":"{}","cat":"message","name":"message","id":{},"pid":{},"tid":{},"ts":{}{})",
-            phase, message.value, process(at.node), thread, microseconds(at.at),
-            phase == 'f' ? R"(,"bp":"e")" : ""));
+        auto& open = m_spans[{node, track}];
+        if (open == name) {
+            return;
+        }
+        for (const auto& [phase, text] : {std::pair('e', open), std::pair('b', name)}) {
+            if (!text.empty()) {
+                row(fmt::format(
+                    R"("ph":"{}","cat":"state","name":{},"id":{},"pid":{},"tid":{},"ts":{})", phase,
+                    jsonText(text), jsonText(fmt::format("{} {}", node.value, track)),
+                    process(node), stepThread, microseconds(at)));
+            }
+        }
+        open = name;
+    }
+
+    void followFaults(const Event& event)
+    {
+        const auto followLink = [&](NodeId from, NodeId to) {
+            switchSpan(from, fmt::format("link {}", to.value),
+                       event.kind == Kind::Cut ? "cut off from " + m_formatter.name(to) : "",
+                       event.at);
+        };
+        if (event.kind == Kind::Crash) {
+            switchSpan(event.node, "role", "", event.at);
+            switchSpan(event.node, "life", "crashed", event.at);
+        } else if (event.kind == Kind::Pause) {
+            switchSpan(event.node, "life", "paused", event.at);
+        } else if (event.kind == Kind::Restart || event.kind == Kind::Resume) {
+            switchSpan(event.node, "life", "", event.at);
+        } else if ((event.kind == Kind::Cut || event.kind == Kind::Heal) && event.node
+                   && event.peer) {
+            followLink(event.node, event.peer);
+            if (event.detail != static_cast<std::uint8_t>(Direction::OneWay)) {
+                followLink(event.peer, event.node);
+            }
+        }
     }
 
     void instant(const Event& event, char scope)
     {
         row(fmt::format(R"("ph":"i","cat":{},"name":{},"pid":{},"tid":{},"ts":{},"s":"{}")",
-                        jsonText(kindName(event.kind)), jsonText(m_formatter.sentence(event)),
-                        process(event.node), noteThread, microseconds(event.at),
-                        event.node ? scope : 'g'));
+                        jsonText(kindName(event.kind)),
+                        jsonText(m_formatter.sentenceWithLogLine(event)), process(event.node),
+                        noteThread, microseconds(event.at), event.node ? scope : 'g'));
     }
 
     void operation(char phase, RequestId request, const std::string& name, Instant at)
@@ -270,11 +317,9 @@ private:
 
     void writeMessage(EventId id, const Event& event)
     {
-        slice(id, event, sendThread, "send");
         const auto end = m_index.endOf(id);
-        if (asked(end) && (*m_excerpt->trace)[end].kind == Kind::Deliver) {
-            flow('s', id, event, sendThread);
-        }
+        const bool arrives = asked(end) && (*m_excerpt->trace)[end].kind == Kind::Deliver;
+        slice(id, event, sendThread, "send", arrives ? id : EventId());
     }
 
     void writeEvent(EventId id, const Event& event)
@@ -285,10 +330,8 @@ private:
             writeMessage(id, event);
             break;
         case Kind::Deliver:
-            slice(id, event, stepThread, "step");
-            if (asked(event.cause) && m_index.endOf(event.cause) == id) {
-                flow('f', event.cause, event, stepThread);
-            }
+            slice(id, event, stepThread, "step",
+                  asked(event.cause) && m_index.endOf(event.cause) == id ? event.cause : EventId());
             break;
         case Kind::Start:
         case Kind::Restart:
@@ -316,12 +359,16 @@ private:
         default:
             instant(event, 'p');
         }
+        followFaults(event);
         m_now = std::max(m_now, event.at);
     }
 
-    /// Operations without an answer end with the run.
-    void closeOperations()
+    /// Operations without an answer, roles and faults end with the run.
+    void closeSpans()
     {
+        for (const auto& [place, name] : m_spans) {
+            switchSpan(place.first, place.second, "", m_now);
+        }
         for (const auto& [request, name] : m_open) {
             operation('e', request, name, m_now);
         }
@@ -346,9 +393,17 @@ private:
              ++m_nextCurve) {
             const auto& curve = m_curves.changes[m_nextCurve];
             const auto event = std::max(curve.event, m_excerpt->first);
+            const auto& happened = (*m_excerpt->trace)[event];
+            m_now = std::max(m_now, happened.at);
+            if (!curve.role.empty()) {
+                if (happened.kind != Kind::Crash || happened.node != curve.node) {
+                    switchSpan(curve.node, "role", curve.role, happened.at);
+                }
+                continue;
+            }
             row(fmt::format(R"("ph":"C","name":{},"pid":{},"ts":{},"args":{{"value":{}}})",
-                            jsonText(curve.name), process(curve.node),
-                            microseconds((*m_excerpt->trace)[event].at), curve.value));
+                            jsonText(curve.name), process(curve.node), microseconds(happened.at),
+                            curve.value));
         }
     }
 
@@ -359,6 +414,7 @@ private:
     bool m_first = true;
     Instant m_now{};
     std::map<RequestId, std::string> m_open;
+    std::map<std::pair<NodeId, std::string>, std::string> m_spans; ///< names, by node and track
     CounterReader m_curves;
     std::size_t m_nextCurve = 0;
     EventId m_heard{};

@@ -4,6 +4,7 @@
 #include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
 #include "engine/trace/time_of_day.h"
 
 #include <fmt/format.h>
@@ -18,8 +19,10 @@ Result<void> writeCsv(const ExportRange& asked, std::ostream& out)
     const EventTextFormatter formatter(excerpt.trace->about());
     const auto beginning = startTimeOf(*excerpt.trace);
     const bool guesses = guessesCauses(excerpt.trace->about());
+    const bool isImported = importReportOf(*excerpt.trace).has_value();
     out << "event,nanoseconds,kind,node,peer,cause,detail,request,what,payload"
-        << (beginning ? ",timeOfDay" : "") << (guesses ? ",causeIsGuess\r\n" : "\r\n");
+        << (beginning ? ",timeOfDay" : "") << (guesses ? ",causeIsGuess" : "")
+        << (isImported ? ",logLine\r\n" : "\r\n");
     return forEachExported(excerpt, out, [&](EventId id, const Event& event) {
         const auto node = [&](NodeId each) { return each ? formatter.name(each) : std::string{}; };
         const auto tag = formatter.tag(event);
@@ -37,6 +40,9 @@ Result<void> writeCsv(const ExportRange& asked, std::ostream& out)
         out << (beginning ? "," : "") << (time ? toIso(*time) : "");
         if (guesses) {
             out << (isCauseGuessed(*excerpt.trace, id) ? ",true" : ",false");
+        }
+        if (isImported) {
+            out << ',' << describe::printable(csvField(EventTextFormatter::logLine(event)));
         }
         out << "\r\n";
     });

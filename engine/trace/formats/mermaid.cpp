@@ -96,6 +96,13 @@ private:
         }
     }
 
+    void noteLogLine(const Event& event)
+    {
+        if (const auto text = EventTextFormatter::logLine(event); !text.empty()) {
+            note(event.node, text);
+        }
+    }
+
     void arrow(NodeId from, std::string_view how, NodeId to, const std::string& text)
     {
         declare(from, "participant");
@@ -114,6 +121,7 @@ private:
             } else {
                 arrow(event.peer, "->>", event.node, m_formatter.payloadSummary(event));
             }
+            noteLogLine(event);
             return;
         case Kind::Drop:
             arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
@@ -121,6 +129,7 @@ private:
                               m_formatter.detail(event)));
             return;
         case Kind::Send: {
+            noteLogLine(event);
             // A message is shown where it ends, if that is part of the excerpt.
             const auto end = m_index.endOf(id);
             if (!end || end > m_excerpt->last) {
@@ -143,7 +152,7 @@ private:
         case Kind::Duplicate:
             return; // a sequence diagram cannot show these events
         default:
-            note(event.node, m_formatter.sentence(event));
+            note(event.node, m_formatter.sentenceWithLogLine(event));
         }
     }
 
@@ -159,8 +168,9 @@ private:
 
 std::string mermaidText(const std::string& given)
 {
-    // $$ begins a formula and ` Markdown. The last two stand for entities while Mermaid draws.
-    constexpr std::u32string_view marks = U"#;%$`\uFB02\u00B6";
+    // $$ begins a formula, & an entity and ` Markdown. The last two stand for entities while
+    // Mermaid draws.
+    constexpr std::u32string_view marks = U"#;%$&`\uFB02\u00B6";
     const auto text = describe::asUtf8(given);
     std::string_view rest = text;
     std::string out;

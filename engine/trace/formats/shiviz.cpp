@@ -103,8 +103,8 @@ Result<void> writeShiviz(const ExportRange& asked, std::ostream& out)
                     boost::json::serialize(boost::json::string(host(formatter.name(node)))), count);
             }
         }
-        out << (std::exchange(begun, true) ? "" : opening) << oneLine(formatter.sentence(event))
-            << "\n"
+        out << (std::exchange(begun, true) ? "" : opening)
+            << oneLine(formatter.sentenceWithLogLine(event)) << "\n"
             << host(formatter.name(event.node)) << " {" << entries << "}\n";
     };
     constexpr std::uint64_t slice = 16384;

@@ -44,7 +44,10 @@ def read_chrome(text, _events):
     def of(phase, *keys):
         return sorted(tuple(row.get(key, 0) for key in keys) for row in rows if row["ph"] == phase)
 
-    assert of("s", "id") == of("f", "id"), "an arrow has two ends"
+    def arrows(end):
+        return sorted(row["bind_id"] for row in rows if row.get(end))
+
+    assert arrows("flow_out") == arrows("flow_in"), "an arrow has two ends"
     assert of("b", "id") == of("e", "id"), "an operation ends"
     place = ("pid", "tid", "ts")
     assert not set(of("i", *place)) & set(of("X", *place)), "Perfetto hides such an instant"

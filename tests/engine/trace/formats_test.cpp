@@ -327,11 +327,14 @@ void expectSoundChrome(const json::array& rows)
         newest = ts;
         if (phase == "X") {
             ASSERT_GT(row.at("dur").to_number<double>(), 0);
-        } else if (phase == "s") {
-            ASSERT_EQ(flows[row.at("id").to_number<std::uint64_t>()]++, 0);
-        } else if (phase == "f") {
-            ASSERT_EQ(flows[row.at("id").to_number<std::uint64_t>()]++, 1);
-            ASSERT_EQ(row.at("bp").as_string(), "e");
+            if (row.contains("bind_id")) {
+                const bool begins = row.contains("flow_out");
+                const auto message =
+                    row.at("args").at(begins ? "event" : "cause").to_number<std::uint64_t>();
+                ASSERT_EQ(std::stoull(std::string(row.at("bind_id").as_string()), nullptr, 16),
+                          message);
+                ASSERT_EQ(flows[message]++, begins ? 0 : 1);
+            }
         } else if (phase == "b") {
             ASSERT_EQ(operations[std::string(row.at("id").as_string())]++, 0);
         } else if (phase == "e") {
@@ -499,6 +502,7 @@ TEST(MermaidFormat, KeepsMarksAsText)
              {"$$x^2$$", "#36;#36;x^2#36;#36;"},
              {"c:\\new", "c:#92;new"},
              {"`a`", "#96;a#96;"},
+             {"a&region", "a#38;region"},
              {" wrap: wrap: a", " #119;rap: wrap: a"},
              {"style:#1", "#115;tyle:#35;1"},
              {"\uFB02\u00B0lt\u00B6\u00DF", "#64258;\u00B0lt#182;\u00DF"},

@@ -213,6 +213,19 @@ std::string EventTextFormatter::sentence(const Event& event) const
     }
 }
 
+std::string EventTextFormatter::logLine(const Event& event)
+{
+    const auto source = logSourceOf(event);
+    return source && !source->inferred ? source->text : std::string();
+}
+
+std::string EventTextFormatter::sentenceWithLogLine(const Event& event) const
+{
+    const auto text = sentence(event);
+    const auto line = logLine(event);
+    return text.find(line) != std::string::npos ? text : text + ": " + line;
+}
+
 std::string kindName(Kind kind)
 {
     return named<Kind>(static_cast<std::uint8_t>(kind));

@@ -42,6 +42,11 @@ public:
     /// Describes what happened at the event's node, without the node's name: "sends Vote 3 to n2".
     [[nodiscard]] std::string sentence(const Event&) const;
 
+    /// Returns the text of the imported line that states the event; empty if there is none.
+    [[nodiscard]] static std::string logLine(const Event&);
+    /// Like sentence(), followed by the log line unless the sentence contains that line.
+    [[nodiscard]] std::string sentenceWithLogLine(const Event&) const;
+
 private:
     [[nodiscard]] std::string describeMessageEvent(const Event&) const;
     [[nodiscard]] std::string describeOtherEvent(const Event&) const;

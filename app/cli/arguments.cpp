@@ -173,7 +173,7 @@ void Options::parse(const Arguments& arguments)
                   ("how long to run, such as 10s; same as --" + duration).c_str());
         }
         std::cout << "Usage: lightcone-cli " << verb->usage << "\n"
-                  << verb->summary << "\n\n"
+                  << verb->summary << "\n\nExample: lightcone-cli " << verb->example << "\n\n"
                   << m_named;
         throw HelpShown();
     }
@@ -195,6 +195,16 @@ void Options::parse(const Arguments& arguments)
 void Options::setIfMissing(const std::string& name, std::string value)
 {
     m_values.emplace(name, options::variable_value(std::move(value), true));
+}
+
+void Options::takeAsSynonym(const std::string& synonym, const std::string& name)
+{
+    if (const auto value = find(synonym)) {
+        if (has(name)) {
+            refuse("expected only one of --" + synonym + " and --" + name);
+        }
+        setIfMissing(name, *value);
+    }
 }
 
 std::vector<std::string> Options::specifiedNames() const

@@ -50,6 +50,9 @@ public:
     /// Sets an option, unless it already has a value.
     void setIfMissing(const std::string& name, std::string value);
 
+    /// Gives the option `name` the text of `synonym`. Refuses if both are given.
+    void takeAsSynonym(const std::string& synonym, const std::string& name);
+
     [[nodiscard]] bool has(const std::string& name) const { return m_values.count(name) != 0; }
     [[nodiscard]] bool isDefault(const std::string& name) const
     {

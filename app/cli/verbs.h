@@ -23,6 +23,7 @@ struct Subcommand
     std::string_view name;
     std::string_view usage;
     std::string_view summary;
+    std::string_view example; ///< the words after "lightcone-cli"
     int (*run)(const Arguments& arguments);
     int errorStatus = exitBadInput; ///< the exit status after refuse()
 };

@@ -61,7 +61,8 @@ int scenarios(const Arguments& arguments)
                                                {"mistakes", std::move(mistakes)},
                                                {"paths", pathsListing(paths, entry)}});
         } else {
-            std::cout << entry.file.string() << "\n  " << entry.title << '\n';
+            std::cout << entry.file.string() << "\n  " << entry.file.stem().string() << ": "
+                      << entry.title << '\n';
             if (!entry.summary.empty()) {
                 std::cout << "  " << entry.summary << '\n';
             }

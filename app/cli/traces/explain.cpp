@@ -240,11 +240,13 @@ int explain(const Arguments& arguments)
         "only incidents and episodes that end at or after this time, such as 2s")(
         "to", options::value<std::string>(),
         "only incidents and episodes that begin at or before this time");
+    given.addUnabbreviated()("until", options::value<std::string>(), "the same as --to");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
     given.addPositionalList("file");
     given.parse(arguments);
+    given.takeAsSynonym("until", "to");
     ReportFile report(given, arguments);
     const auto range = explainedRangeOf(given);
     const auto recording = withCorrectedClocks(loadRunArgument(given), given);

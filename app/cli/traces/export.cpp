@@ -356,7 +356,8 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
     }
     const auto* format = trace::formats::findFormat(name);
     if (format == nullptr && name != "svg" && name != "html" && name != "report") {
-        refuse("expected a format (" + formatNames() + "), found '" + name + "'");
+        refuse("expected a format (" + formatNames() + "), found '" + name + "'"
+               + (parseDuration(name) ? "; to end at that time, use --until " + name : ""));
     }
     trace::formats::ExportRange excerpt;
     excerpt.trace = recording.trace.get();

@@ -322,11 +322,13 @@ int stats(const Arguments& arguments)
         "to", options::value<std::string>(), "count only what ended at or before this time")(
         "percentiles", "print the full latency distribution in HdrHistogram format")(
         "json", "print a JSON object");
+    given.addUnabbreviated()("until", options::value<std::string>(), "the same as --to");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
     given.addPositional("file");
     given.parse(arguments);
+    given.takeAsSynonym("until", "to");
     ReportFile report(given, arguments);
     const auto timeout =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;

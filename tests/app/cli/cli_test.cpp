@@ -29,6 +29,37 @@ TEST_F(CliTest, HelpsAndSaysItsVersion)
     EXPECT_EQ(cli("").status, 2);
 }
 
+TEST_F(CliTest, EachHelpHasAnExampleAndThoseOfLessonsRun)
+{
+    constexpr std::string_view head = "\nExample: lightcone-cli ";
+    int runs = 0;
+    for (const auto& verb : verbNames()) {
+        const auto help = cli(verb + " --help").out;
+        ASSERT_THAT(help, HasSubstr(std::string(head) + verb + " "));
+        const auto begin = help.find(head) + head.size();
+        const auto example = help.substr(begin, help.find('\n', begin) - begin);
+        // The others name a file or an address of the user's.
+        if (example.find_first_of(".:/") == std::string::npos && verb != "certify") {
+            const auto outcome = cli(example);
+            EXPECT_EQ(outcome.status, 0) << example << '\n' << outcome.err;
+            ++runs;
+        }
+    }
+    EXPECT_GE(runs, 15);
+}
+
+TEST_F(CliTest, UntilEndsTheRangeOfStatsExplainAndExport)
+{
+    for (const std::string verb : {"stats", "explain"}) {
+        const auto command = verb + " the_leader_crashes";
+        EXPECT_EQ(cli(command + " --until 100ms").out, cli(command + " --to 100ms").out);
+        EXPECT_NE(cli(command + " --until 100ms").out, cli(command).out);
+        expectComplaint(command + " --until 1s --to 1s", "only one of");
+    }
+    expectComplaint("export the_leader_crashes --to 2s", "use --until 2s");
+    EXPECT_THAT(cli("scenarios raft").out, HasSubstr("\n  an_election: An election\n"));
+}
+
 TEST_F(CliTest, ListsProtocolsAsDocumentedJson)
 {
     const auto outcome = cli("protocols --json");

@@ -118,7 +118,9 @@ public:
 
     RequestStall find()
     {
-        const auto [clusterStall, clusterTime] = longestClusterStall();
+        const auto longest = longestClusterStall();
+        const auto* clusterStall = longest.first;
+        const auto clusterTime = longest.second;
         // The wait for a free client says nothing about the protocol.
         const auto served = m_request.begin ? m_end - m_request.begun : Duration::zero();
         const bool hasError = !m_request.isOpen() && m_request.outcome != Outcome::Succeeded;

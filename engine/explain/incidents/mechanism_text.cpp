@@ -27,7 +27,7 @@ public:
         , m_rows(rows)
         , m_about(about)
         , m_vocabulary(vocabulary)
-        , m_formatter(m_none, about, vocabulary)
+        , m_formatter(noEpisode, about, vocabulary)
     {
     }
 
@@ -317,7 +317,7 @@ private:
     std::span<const IncidentText::Row> m_rows;
     const trace::RunInfo& m_about;
     const render::Vocabulary& m_vocabulary;
-    const episodes::Episode m_none{};
+    static inline const episodes::Episode noEpisode{};
     EpisodeFormatter m_formatter;
 };
 

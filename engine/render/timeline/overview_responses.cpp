@@ -297,7 +297,9 @@ private:
 
     void nameOutcomes(const TimeColumn& interval, std::span<const TimeColumn> all)
     {
-        const auto [text, color] = troubleIn(interval);
+        const auto trouble = troubleIn(interval);
+        const auto& text = trouble.first;
+        const auto color = trouble.second;
         const auto ended = endedBetween(m_frame.index, interval.from, interval.to);
         const auto whole = ended < 20
             ? text

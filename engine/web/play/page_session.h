@@ -2,6 +2,7 @@
 
 #include "engine/lessons/machine.h"
 #include "engine/lessons/tasks/grading.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/session/core/session_core.h"
 #include "engine/session/sources/simulated/restored.h"
 #include "engine/session/stepping/choices.h"

@@ -244,7 +244,7 @@ void StartPage::setPaths(std::vector<LessonPathInfo> paths)
 {
     m_paths = std::move(paths);
     std::erase_if(m_paths, [](const LessonPathInfo& path) { return path.lessons.empty(); });
-    std::ranges::stable_partition(m_paths, std::logical_not(), &LessonPathInfo::holdsPuzzles);
+    std::ranges::stable_sort(m_paths, {}, &LessonPathInfo::holdsPuzzles);
     for (auto* card : m_cards) {
         delete card;
     }

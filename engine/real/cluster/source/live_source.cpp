@@ -229,7 +229,7 @@ session::Source::BackgroundResult LiveSource::doBackgroundWork(bool hasForks)
 void LiveSource::addClient()
 {
     auto servers = idsOf(*m_plan, true);
-    std::ranges::rotate(servers, std::ranges::find(servers, m_lastResponder));
+    std::rotate(servers.begin(), std::ranges::find(servers, m_lastResponder), servers.end());
     m_clients.push_back({node::Client(newClient(), std::move(servers), clientSettingsOf(m_cluster),
                                       *m_plan->protocol, newClient)});
 }

@@ -52,8 +52,8 @@ TEST_F(CliTest, UntilEndsTheRangeOfStatsExplainAndExport)
 {
     for (const std::string verb : {"stats", "explain"}) {
         const auto command = verb + " the_leader_crashes";
-        EXPECT_EQ(cli(command + " --until 100ms").out, cli(command + " --to 100ms").out);
-        EXPECT_NE(cli(command + " --until 100ms").out, cli(command).out);
+        EXPECT_EQ(cli(command + " --until 50ms").out, cli(command + " --to 50ms").out);
+        EXPECT_NE(cli(command + " --until 50ms").out, cli(command).out);
         expectComplaint(command + " --until 1s --to 1s", "only one of");
     }
     expectComplaint("export the_leader_crashes --to 2s", "use --until 2s");

@@ -38,7 +38,7 @@ at 1.3s disk pay slow=60ms for 4s
 at 8s stop
 )");
     EXPECT_THAT(firstCardOf(run),
-                AllOf(HasSubstr("32 successful requests took over"),
+                AllOf(HasSubstr("32 successful requests took longer than"),
                       HasSubstr("Some failures were routine: pay declined its step"),
                       HasSubstr("no slow requests without the disk fault of pay (9 of 9 seeds)")));
 }
@@ -403,7 +403,7 @@ at 2s cpu s1 slow=40ms for 1500ms
 at 5s stop
 )");
     EXPECT_THAT(firstCardOf(run, false),
-                AllOf(ContainsRegex("\n[0-9]+ successful requests took over"),
+                AllOf(ContainsRegex("\n[0-9]+ successful requests took longer than"),
                       HasSubstr("Outage of 157 ms.")));
 }
 

@@ -190,7 +190,7 @@ TEST(Incidents, ARiseOfTheLoadBeginsOne)
                            "2s load loop=open rate=500/s\n"
                            "at 3500ms load loop=open rate=30/s\nat 6s stop\n"),
                 AllOf(HasSubstr("2.0 s  The load rose to 500/s"),
-                      ContainsRegex("[1-9].. successful requests took over"),
+                      ContainsRegex("[1-9].. successful requests took longer than"),
                       HasSubstr("without the load increase (9 of 9 seeds)")));
 }
 

@@ -40,7 +40,7 @@ constexpr std::array theVerbs{
     Subcommand{simulatingJob, "sweep",
                "sweep SCENARIO --crash NODE [--down TIME] [--while QUERY]… [--end QUERY]… [--json]",
                "Runs a scenario once for each point at which a node could crash.",
-               "sweep a_commit --crash tm1", &sweep},
+               "sweep crash_points --crash coordinator", &sweep},
     Subcommand{simulatingJob, "find",
                "find SCENARIO --where QUERY | --broken | --loses-write | --not-linearizable [--set "
                "KEY=VALUE]… [--crashes N …] "

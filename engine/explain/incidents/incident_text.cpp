@@ -139,12 +139,8 @@ private:
                 sentences.push_back(rows[i].details.back());
             }
         }
-        if (sentences.empty() && affected.kind == Kind::Keys) {
-            sentences.push_back(
-                formatPattern("Only requests for {number} of the keys were affected.",
-                              {{"number", render::withThousandsSeparators(affected.keys.size())}}));
-        }
-        if (sentences.empty() && affected.kind == Kind::Some) {
+        // Many keys can be disjoint from those of the served requests by chance.
+        if (sentences.empty() && (affected.kind == Kind::Keys || affected.kind == Kind::Some)) {
             sentences.push_back(formatPattern("Other requests succeeded in time."));
         }
         if (const auto& failures = m_incident.breakdown.failures; !failures.empty()

@@ -137,8 +137,8 @@ bool Player::Page::openAttempt(const RunLink& link)
             != lessons::TaskGrade::Outcome::OtherRun;
     };
     const bool isOwn = firstLineOf(link.session) == firstLineOf(own.text) && isOwnRun();
-    const auto judged = isOwn ? Result<scenario::parser::Scenario>(own) : withoutActs(link.session);
-    const auto plan = judged ? scenario::parser::preparePlan(*judged) : judged.error();
+    const auto owner = isOwn ? Result<scenario::parser::Scenario>(own) : withoutActs(link.session);
+    const auto plan = owner ? scenario::parser::preparePlan(*owner) : owner.error();
     if (!plan || !begin(lessons::restartedSession(**plan, link.session, {}, true))) {
         return false;
     }
@@ -146,7 +146,7 @@ bool Player::Page::openAttempt(const RunLink& link)
     if (!machine().attempt().task) {
         return false;
     }
-    lesson = *judged;
+    lesson = *owner;
     m_ownLesson = isOwn ? std::nullopt : std::optional(own);
     if (const auto event = session::readMetadata(link.session).opensAt;
         event >= machine().lessonEnd().event && event < session->end().event) {

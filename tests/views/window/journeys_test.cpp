@@ -327,9 +327,11 @@ TEST_F(Journey, AFailoverOfRealNodesIsExportedFromAPausedView)
     nodes.stop(leader->id);
     EXPECT_TRUE(waitUntil([this] { return q(visibleText()).contains("took over"); }))
         << visibleText();
-    // A leader that stops hands over within milliseconds, but its clients still try it.
-    EXPECT_TRUE(waitUntil([&] { return q(visibleText()).contains("No response from " + name); }))
-        << visibleText();
+    // The handover takes milliseconds. If no request meets it, the card is about the clients that
+    // still try the old leader.
+    EXPECT_TRUE(waitUntil([&] {
+        return q(visibleText()).contains("but " + name + " had gone down");
+    })) << visibleText();
 
     pressKeyOf("stepBack");
     ASSERT_TRUE(waitUntil([this] { return run().trace()->size() > run().eventCount() + 20; }));

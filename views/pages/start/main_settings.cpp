@@ -193,6 +193,9 @@ QString NewRunDialog::proposalOfForm() const
             values.insert(option->proposes.begin(), option->proposes.end());
         }
     }
+    if (m_regions->currentIndex() > 0) { // These regions place the nodes.
+        values.erase(QStringLiteral("regions"));
+    }
     const auto isValid = [cluster = clusterLine() + u' ' + m_added](const QString& words) {
         auto parsed = scenario::parser::parseScenario((cluster + words).toStdString());
         return parsed && preparePlan(std::move(*parsed));

@@ -126,7 +126,7 @@ private:
             {"failed",
              std::regex("(A|[0-9,]+) requests? (?:was|were) (?:aborted|compensated|answered with a "
                         "failure).")},
-            {"slow", std::regex("(A|[0-9,]+) successful requests? took over (.*).")},
+            {"slow", std::regex("(A|[0-9,]+) successful requests? took longer than (.*).")},
             {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned a stale value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
@@ -536,7 +536,7 @@ private:
             }
         }
         for (const auto& asked : slowRequests()) {
-            if (has("took over") || has("waited") || has("waiting")) {
+            if (has("took longer than") || has("waited") || has("waiting")) {
                 bounds.insert({asked.wanted, asked.ended});
             }
         }

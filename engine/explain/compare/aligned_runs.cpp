@@ -10,13 +10,16 @@
 namespace lightcone::explain::compare {
 namespace {
 
-/// Real nodes never start at the same instant. A later start means that old events were dropped.
+/// Two runs of real nodes never start at exactly the same instant. If one run starts later by more
+/// than this tolerance, its oldest events were dropped.
 constexpr Duration startTolerance = std::chrono::seconds(1);
 
-/// A load that runs on beside an hour of another run must not take minutes.
+/// Limits how far the shorter run is extended. Otherwise, simulating a load up to the end of a run
+/// of one hour could take minutes.
 constexpr std::uint64_t maxAddedEvents = 10'000'000;
 
-/// As far towards the end of the other run as it can come, which may be no further.
+/// Returns `run`, simulated further towards the end of `other`. The result may end earlier than
+/// `other`, and is unchanged if the run cannot be resumed.
 session::RunPrefix simulatedOn(const session::RunPrefix& run, const session::RunPrefix& other,
                                const Progress& progress)
 {
@@ -31,7 +34,8 @@ session::RunPrefix simulatedOn(const session::RunPrefix& run, const session::Run
         simulation->waitUntil(std::max(other.end, simulation->run().now()));
     }
     auto longer = source->resultOf(*simulation);
-    // The other run may have stopped between two steps of its last instant.
+    // The other run may have stopped between two steps of its last instant. If the extended run
+    // differs only by the remaining steps of that instant, cut those steps off.
     const bool onlyGoesFurther = longer.last() > other.last()
         && longer.trace()[EventId(other.last().value + 1)].at == other.end
         && !trace::firstDifference(longer.trace(), other.last(), other.trace(), other.last());
@@ -116,7 +120,8 @@ std::vector<std::string> settingsThatDiffer(const trace::RunInfo& one, const tra
             }
         }
     }
-    // Only the cluster lines have the settings of the simulated world.
+    // Settings of the simulation, such as the latency, are stored only in the scenario's cluster
+    // line.
     const auto left = scenario::parser::parseScenario(one.scenario);
     const auto right = scenario::parser::parseScenario(other.scenario);
     if (!left || !right) {

@@ -13,9 +13,12 @@ using episodes::Episode;
 struct ListedEpisode
 {
     const Episode* episode = nullptr;
-    std::vector<std::string> nodes{}; ///< sorted names, because ids differ between protocols
-    std::optional<std::size_t> cause{}; ///< the episode of which it is a consequence
-    std::optional<std::size_t> partner{}; ///< in the other run
+    /// The sorted node names. Node ids cannot be compared, because they differ between protocols.
+    std::vector<std::string> nodes{};
+    /// The index of the episode under which this episode is nested.
+    std::optional<std::size_t> cause{};
+    /// The index of the matching episode in the other run.
+    std::optional<std::size_t> partner{};
 };
 
 using EpisodeList = std::vector<ListedEpisode>;

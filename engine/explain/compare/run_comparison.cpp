@@ -63,7 +63,8 @@ std::vector<const incidents::Incident*> RunComparison::ownIncidents(std::size_t 
             if (other == nullptr) {
                 return false;
             }
-            // An incident of the shared past merely continues, unless a later fault joins it.
+            // An incident that began before the fork counts as the same in both runs, unless a
+            // fault after the fork has joined it.
             const auto isAfterFork = [&](const incidents::SuspectedFault& suspect) {
                 return suspect.acts.front() > aligned.fork;
             };

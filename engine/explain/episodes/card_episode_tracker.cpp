@@ -26,7 +26,8 @@ std::vector<std::string> splitAt(std::string_view text, std::string_view separat
     return parts;
 }
 
-/// A record of only those fields of a node's state at which the paths begin.
+/// Returns a record with only the state fields that the terms refer to. For example, the term
+/// "view.epoch!=1" selects the field `view`.
 Value partOfState(const trace::MemberFields& fields, NodeId node,
                   const std::vector<std::string>& terms)
 {
@@ -45,7 +46,8 @@ Value partOfState(const trace::MemberFields& fields, NodeId node,
         : Value::list(std::make_shared<const describe::Shape>(std::move(shape)), std::move(values));
 }
 
-/// A text without quotes, and a short list whole.
+/// Formats the value at `path`. A string is written without quotes, and a short list with all its
+/// elements.
 std::string valueText(const ValueFormatter& scope, const std::string& path)
 {
     constexpr std::size_t longestList = 9;
@@ -67,7 +69,8 @@ std::string valueText(const ValueFormatter& scope, const std::string& path)
     return text;
 }
 
-/// For each owner of a lock that waits: the owners that hold its key against it.
+/// The wait-for graph: maps each transaction that waits for a lock to the transactions that hold a
+/// conflicting lock on the same key.
 using WaitsFor = std::map<std::uint64_t, std::set<std::uint64_t>>;
 
 void addWaits(WaitsFor& graph, const trace::RunInfo& about, const Value::List& locks)
@@ -120,7 +123,8 @@ bool waitsForItself(WaitsFor graph, std::uint64_t owner)
     return false;
 }
 
-/// A state is sampled late. It has begun with the step that marked its ground, if one did since.
+/// Moves the start of a sampled episode back to the step that marked its reason, if the node took
+/// such a step shortly before. A sample sees a state only some time after the state began.
 void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trace::Trace& trace)
 {
     constexpr Duration betweenSamples = std::chrono::milliseconds(250);
@@ -334,7 +338,8 @@ std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId
     return episode;
 }
 
-/// The marks of a step are complete only when a later event is there.
+/// Handles the marks of all steps before this event. The marks of the event itself must wait,
+/// because they are complete only once a later event has been recorded.
 void CardEpisodeTracker::handleMarks(EventId id, const trace::Event& event)
 {
     const auto& marks = m_cluster->trace().marks();
@@ -389,11 +394,13 @@ void CardEpisodeTracker::handleMark(std::size_t row, const trace::MarkLog::Entry
     }
 }
 
-/// Whether the message's owner was in a cycle of waits just before the step that sent it.
+/// Returns true if the message's transaction was in a cycle of the wait-for graph just before the
+/// step that sent the message.
 bool CardEpisodeTracker::isDeadlocked(const CompiledRow& row, EventId id, const trace::Event& event,
                                       const trace::StateSource* states)
 {
-    // Whole states are slow to read. Past this share, a later row tells less.
+    // Reading the states of all nodes is slow, so the reads have a budget. Past the budget this row
+    // does not match, and a later row reports something less specific, such as a lock timeout.
     constexpr std::uint64_t freeReads = 200;
     constexpr std::uint64_t eventsForRead = 5000;
     const auto& trace = m_cluster->trace();
@@ -425,7 +432,8 @@ void CardEpisodeTracker::endEpisode(const Key& key, EventId id, Instant at)
         if (!fieldPathOf(*m_rows[std::get<0>(key)].card, "band").empty()) {
             m_findings->addNodeState(episode);
         }
-        if (episode.isCondition) { // those with other values must not fold
+        if (episode.isCondition) {
+            // Conditions with different values must not be merged as repeats.
             m_findings->add(std::move(episode));
         } else {
             m_findings->addRepeat(std::move(episode));
@@ -474,9 +482,10 @@ void CardEpisodeTracker::tick(Instant now, Duration timeout)
     }
 }
 
-/// A role shows one owner of locks. A row of the same name with `each` finds all that are like it.
-/// Every owner passes through that state, so another owner counts only once it has stayed there as
-/// long as an episode must last.
+/// Updates the keys that an open episode keeps locked. A node's role identifies only one lock
+/// owner. A row with the same name and `each` finds the other owners in the same state. Every owner
+/// passes through that state briefly, so another owner counts only after it has stayed there for
+/// the minimum duration of an episode.
 void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, EventId id, Instant at,
                                      const trace::MemberFields& fields) const
 {
@@ -522,8 +531,10 @@ void CardEpisodeTracker::sample(EventId id, Instant at, const trace::MemberField
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         if (!fieldPathOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
+                // Skip a node that is down: it may restore the same state from its disk, so its
+                // episode stays open.
                 if (!m_cluster->hasCondition(analysis::requests::FaultCondition::Kind::Down,
-                                             member.id)) { // its disk may bring the state back
+                                             member.id)) {
                     sampleRow(i, member.id, id, at, fields);
                 }
             }

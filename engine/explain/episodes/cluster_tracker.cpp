@@ -8,10 +8,11 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-/// Pairs of members are kept only for clusters up to this size.
+/// Data about each pair of members is kept only for clusters up to this size.
 constexpr std::size_t maxPairedMembers = 256;
 
-/// A strong role need not lead: a coordinator that collects votes has one, and so has a balancer.
+/// Classifies a role for the detection of elections. A strong tone alone does not make a leader: a
+/// commit coordinator and a load balancer also have roles with that tone.
 ElectionRole rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 {
     constexpr std::array<std::string_view, 4> leaders{"leader", "primary", "master", "head"};
@@ -24,11 +25,12 @@ ElectionRole rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
     return campaigns ? ElectionRole::Campaigns : ElectionRole::Other;
 }
 
-/// The first message on the link since then that is still under way; none if it is not found.
+/// Returns the first message that was sent on the link after `since` and not dropped, or an unset
+/// id if there is none. The caller knows that the link has delivered nothing since.
 EventId firstInFlight(const trace::Trace& trace, NodeId sender, NodeId receiver, Instant since,
                       EventId last)
 {
-    constexpr std::uint64_t maximum = 20'000; // events
+    constexpr std::uint64_t maximum = 20'000; // the max number of events to search
     const auto first =
         std::max(trace::eventAt(trace, since).value, last.value - std::min(last.value, maximum));
     std::set<EventId> sent;
@@ -195,8 +197,8 @@ std::uint64_t ClusterTracker::cutLinkCount() const
     }));
 }
 
-/// Groups between which no message can pass in either direction, the largest last. Of equal ones,
-/// that with the lowest member comes first.
+/// Returns the groups of members between which no message can pass in either direction, with the
+/// largest group last. Groups of equal size are ordered by their lowest member id.
 std::vector<std::vector<NodeId>> ClusterTracker::components() const
 {
     std::vector<NodeId> left;
@@ -239,7 +241,9 @@ std::vector<std::vector<NodeId>> ClusterTracker::partitionSides() const
     if (groups.size() < 2 || static_cast<std::size_t>(count) != between) {
         groups.clear();
     } else if (m_members.size() == 2 && trace()[cuts().front().event].node != groups[0][0]) {
-        std::swap(groups[0], groups[1]); // The act has named the node that is cut off.
+        // With two members, both sides have the same size. The node that the act names is the
+        // isolated one, so it comes first.
+        std::swap(groups[0], groups[1]);
     }
     return groups;
 }
@@ -252,12 +256,14 @@ TriggerWithCause ClusterTracker::causeOfSilence(NodeId sender, NodeId receiver, 
     }
     using By = analysis::requests::RootCause::Kind;
     using Why = Trigger::Kind;
-    constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
+    // The usual time between two messages on a link.
+    constexpr Duration usualGap = std::chrono::milliseconds(100);
     auto heard = m_lastDeliveries[*link];
     const auto& to = *find(receiver);
     auto since = heard ? std::max(trace()[heard].at, to.listensSince) : to.listensSince;
-    if (isLeader(sender)
-        && hasFacet(describe::Facet::Votes)) { // as a follower it had nothing to say
+    // Count the silence only from the sender's election, because as a follower the sender had no
+    // reason to send anything.
+    if (isLeader(sender) && hasFacet(describe::Facet::Votes)) {
         const auto elected = find(sender)->lane.event;
         since = std::max(since, trace()[elected].at);
         heard = heard > elected ? heard : EventId{};
@@ -277,7 +283,8 @@ TriggerWithCause ClusterTracker::causeOfSilence(NodeId sender, NodeId receiver, 
     if (why != Why::Down && why != Why::Paused && why != Why::Cut && now - since < usualGap) {
         return {};
     }
-    // An earlier part of the silence has another cause.
+    // If the fault began well after the silence, the trigger covers only the time since the fault.
+    // The earlier part of the silence has another cause.
     const auto began = rootCause.fault ? trace()[rootCause.fault].at : since;
     const auto from = began - since > (now - since) / 4 + usualGap ? began : since;
     const auto evidence = why == Why::Late

@@ -23,7 +23,7 @@ bool isEarlier(const Episode& one, const Episode& other)
     return order(one) < order(other);
 }
 
-/// Adds the requests of operators that are a cause of something, and have no episode yet.
+/// Adds an episode for each operator's request that caused a finding and has no episode yet.
 void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
 {
     std::set<EventId> causes;
@@ -46,7 +46,8 @@ void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
     }
 }
 
-/// A loss of which nothing else is known has the cause of what its step has written.
+/// Finds causes for the lost writes that have none. Such a loss takes the cause of a protocol
+/// episode that a disk write of the same step has triggered.
 void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
 {
     std::vector<const Episode*> rows;
@@ -73,10 +74,10 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
     }
 }
 
-/// Adds an effect to a list, or folds it into its like.
+/// Adds an effect to the list, or merges it into an earlier effect that it repeats.
 void addEffect(std::vector<Episode>& effects, Episode effect)
 {
-    // Nodes that have caught up are not told together with those that have not.
+    // Nodes that have caught up are not merged with nodes that are still behind.
     const auto same = std::ranges::find_if(effects, [&](const Episode& each) {
         return isRepeatOf(each, effect)
             && (each.kind != EpisodeKind::CatchUp || each.open == effect.open)
@@ -138,7 +139,7 @@ public:
     }
 
 private:
-    /// The number of changes up to that instant.
+    /// Returns the number of faults and recoveries that began at or before `at`.
     [[nodiscard]] std::size_t changesUntil(Instant at) const
     {
         return static_cast<std::size_t>(std::ranges::upper_bound(m_changes, at, {}, &Episode::from)
@@ -153,7 +154,9 @@ private:
         return row != nullptr ? fieldPathOf(*row, name) : std::string_view();
     }
 
-    /// What was believed of a real node that was not heard is not why the others take it back.
+    /// Clears the reasons of an adaptation, such as a view change, that closely follows the
+    /// recovery of a real node. Those reasons are what the peers believed while the node was
+    /// silent, and they do not explain why the peers take the node back.
     void doubtAfterReturn(Episode& episode) const
     {
         const auto count = m_cluster.detectsSilenceLate() ? changesUntil(episode.from) : 0;
@@ -166,8 +169,9 @@ private:
         }
     }
 
-    /// A leader can be replaced before its silence is noticed. A real node's evidence begins with
-    /// its last step.
+    /// Returns the fault that hit the former leader around the time of the election, or nullptr.
+    /// The fault may be recorded after the election, because a leader can be replaced before the
+    /// observer notices its silence. For a real node, the silence counts from the node's last step.
     Episode* faultOfFormer(const Episode& election)
     {
         const bool isPolled = !m_cluster.capabilities().seesCrashes;
@@ -204,12 +208,13 @@ private:
 
     Episode* parentOf(Episode& episode)
     {
-        // What a log tells has its own reason and quotations, which a fold would lose.
+        // An episode from a log has its own reason and quotations, which nesting would lose.
         if (episode.isCondition || episode.logged) {
             return nullptr;
         }
         auto follows = episode.follows;
-        // The cards of earlier releases say that only by the name.
+        // Cards of earlier releases lack `is: catchUp`, and identify a catch-up only by the name
+        // "snapshot".
         if (!episode.nodes.empty()
             && (meaning(episode, "is") == "catchUp" || episode.label == "snapshot")) {
             const auto found = m_catchUps.find(episode.nodes.front());
@@ -221,7 +226,9 @@ private:
             auto& fault = m_changes[place->second];
             if (episode.kind == EpisodeKind::Election && m_cluster.detectsSilenceLate()
                 && fault.to > fault.from && episode.from > fault.to + 30s) {
-                episode.trigger = {}; // the steps that would tell the true cause are missing
+                // The fault ended too long ago to explain the election. The steps that would show
+                // the true cause are missing from the trace.
+                episode.trigger = {};
                 episode.reasons.clear();
                 episode.faults.clear();
                 episode.follows = {};
@@ -232,7 +239,8 @@ private:
                 : nullptr;
             return recovery != nullptr ? recovery : &fault;
         }
-        // Where a silence cannot be seen, the absence of the former leader is the evidence.
+        // If the source cannot show that messages stopped arriving, nest the election under a fault
+        // of the former leader.
         const auto& source = m_cluster.capabilities();
         const bool isBlind = !source.seesStart || !m_cluster.requestAnalysis().hasMarks();
         return isBlind && episode.kind == EpisodeKind::Election && episode.formerLeader
@@ -241,7 +249,8 @@ private:
             : nullptr;
     }
 
-    /// Several acts of one moment are one entry, unless each may be undone by itself.
+    /// Merges similar acts of the same instant into one entry, such as the restarts of three nodes.
+    /// Acts that can be undone individually stay separate.
     void foldSimultaneous()
     {
         std::vector<Episode> result;
@@ -273,7 +282,8 @@ private:
         m_changes = std::move(result);
     }
 
-    /// A cost counts for each fault that its requests met. It is the consequence of only one.
+    /// Adds a client impact to the totals of every fault that its requests met, but nests it only
+    /// under `parent`.
     void addToFaults(Episode cost, Episode& parent)
     {
         std::vector met{&parent};
@@ -300,8 +310,8 @@ private:
         addEffect(parent.consequences, std::move(child));
     }
 
-    /// Without a fault, single requests are told with the start, the outage or the overload in
-    /// which they waited.
+    /// Nests the impacts on single requests that no fault explains. Each goes under the start,
+    /// outage or overload during which the requests waited.
     static void nestCosts(std::vector<Episode>& list)
     {
         const auto isHost = [](const Episode& each) {
@@ -337,7 +347,7 @@ private:
         std::erase_if(list, [](const Episode& each) { return each.count == 0; });
     }
 
-    /// Folds repeats between which no fault or recovery lies.
+    /// Merges the repeats of an episode, unless a fault or a recovery lies between them.
     static std::vector<Episode> folded(std::vector<Episode> list)
     {
         std::vector<Episode> result;
@@ -368,7 +378,8 @@ private:
         return result;
     }
 
-    /// Each election has a cause of its own, so only three or more in quick succession fold.
+    /// Returns true if `repeat` may be merged into `first`. Each election has its own cause, so
+    /// elections are merged only if three or more follow in quick succession.
     static bool folds(const Episode& first, const Episode& repeat, std::span<const Episode> later)
     {
         const auto follows = [](const Episode& one, const Episode& next) {
@@ -395,10 +406,11 @@ private:
                                        isThird));
     }
 
-    /// Some things are routine unless they repeat.
+    /// Removes the episodes that are routine unless they repeat, such as a single slow request.
     void dropTrifles(std::vector<Episode>& list) const
     {
-        // Between continents, one ordinary conflict can take a second.
+        // The threshold grows with the baseline latency, because one ordinary conflict between
+        // distant regions can take a second.
         const auto striking = std::max<Duration>(
             1s,
             m_cluster.about().regions.empty() ? 0s
@@ -418,10 +430,13 @@ private:
     const ClusterTracker& m_cluster;
     std::vector<Episode> m_changes;
     std::vector<Episode> m_others;
-    std::map<EventId, std::size_t> m_changeIndices; ///< in m_changes
-    std::map<NodeId, std::pair<Instant, EventId>>
-        m_catchUps; ///< the newest: its end and its recovery
-    bool m_hasFailures = false; ///< under a fault; then all are told, so that they add up
+    /// Maps a fault id to an index into m_changes.
+    std::map<EventId, std::size_t> m_changeIndices;
+    /// For each node: the end of its latest catch-up, and the recovery that started that catch-up.
+    std::map<NodeId, std::pair<Instant, EventId>> m_catchUps;
+    /// True if a fault has made requests fail. All failures are then listed, so that their numbers
+    /// add up to the total.
+    bool m_hasFailures = false;
 };
 
 } // namespace
@@ -470,7 +485,7 @@ void digestOldEpisodes(std::vector<Episode>& list)
     if (list.size() <= maxEpisodes) {
         return;
     }
-    // The start, broken checks, lost writes and the faults that still last stay in sight.
+    // Keep the start, violations, lost writes and open episodes out of the digest.
     const auto stays = [](const Episode& each) {
         const auto isLoss = [](const Episode& part) { return part.kind == EpisodeKind::LostWrite; };
         return each.type != EpisodeType::Earlier

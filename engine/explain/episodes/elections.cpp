@@ -8,10 +8,11 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-/// A single campaign is told as failed when it has lasted this long.
+/// A single campaign is reported as failed once it has lasted this long.
 constexpr Duration longCampaign = std::chrono::seconds(1);
 
-/// A campaign that began this shortly before a recovery did not wait for it.
+/// A campaign that began at most this long before a recovery does not count as blocked by the
+/// fault.
 constexpr Duration shortCampaign = std::chrono::milliseconds(50);
 
 } // namespace
@@ -55,7 +56,8 @@ void ElectionTracker::recordCampaignFailure(NodeId node, CampaignSeries& series,
     const auto cause = m_cluster->requestAnalysis().hasMarks()
         ? m_cluster->whyLeaderless(node, id, at)
         : m_cluster->causeOfUnavailability(at, at).cause;
-    // A node cannot know that it misses a leader of whom it has never heard.
+    // A node that has never heard from the current leader cannot mark that it misses the leader's
+    // messages. So also look for a silence on that link.
     const auto unheard = m_cluster->isLeader(m_cluster->leader)
         ? m_cluster->causeOfSilence(m_cluster->leader, node, at).cause
         : nullptr;
@@ -64,7 +66,8 @@ void ElectionTracker::recordCampaignFailure(NodeId node, CampaignSeries& series,
     }
 }
 
-/// A repeated pre-vote changes neither role nor epoch.
+/// Counts another campaign when a candidate's election timer fires again. Lane changes cannot show
+/// this, because a repeated pre-vote changes neither the role nor the epoch.
 void ElectionTracker::handleTimer(EventId id, const trace::Event& event)
 {
     const auto found = m_series.find(event.node);
@@ -81,7 +84,8 @@ void ElectionTracker::handleTimer(EventId id, const trace::Event& event)
     }
 }
 
-/// A node that addresses a follower in a later epoch may lead. Without its record, nobody knows.
+/// Handles a message from a node whose steps are not recorded. If the receiver is a follower in a
+/// later epoch, the sender may be the new leader, so the leader becomes unknown.
 void ElectionTracker::handleUnrecordedSend(const trace::Event& send)
 {
     const auto* receiver = m_cluster->find(send.peer);
@@ -105,7 +109,8 @@ bool ElectionTracker::handleLaneChange(const trace::LaneChange& before,
     const auto was = m_cluster->electionRoleOf(before);
     const auto rank = m_cluster->electionRoleOf(after);
     const auto series = m_series.find(after.node);
-    // A leader that learns of a later epoch, or whose view is changed, is deposed by others.
+    // Only a leader that gives up its role on its own has stepped down. A leader that learns of a
+    // later epoch or of a new view was deposed by other nodes.
     const bool byItself = event.kind == trace::Kind::Timer
         ? m_cluster->capabilities().seesRequests
         : event.kind == trace::Kind::Deliver && before.epoch == after.epoch
@@ -155,7 +160,9 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
     if (!cluster.leader || m_series.contains(after.node)) {
         return after.epoch >= m_unrecordedEpoch;
     }
-    if (after.node == cluster.leader) { // a primary also stays through a change of the view
+    if (after.node == cluster.leader) {
+        // A primary can keep its role through a view change, so a later epoch is a new win only in
+        // a protocol with votes, or in a log.
         return isNewer
             && (cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines);
     }
@@ -167,7 +174,7 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
 
 void ElectionTracker::recordCampaign(const trace::LaneChange& lane, const trace::Event& event)
 {
-    // A node that has followed a leader since its last campaign begins anew.
+    // If the node has followed a leader since its last campaign, this campaign starts a new series.
     if (const auto old = m_series.find(lane.node);
         old != m_series.end() && old->second.hasFollowed) {
         m_findings->addRepeat(old->second.episode);
@@ -217,10 +224,12 @@ TriggerWithCause ElectionTracker::whyCampaign(NodeId node, EventId id,
     if (verb == faults::actions::Verb::FireTimer) {
         return because(Trigger::Kind::Timer, node, act);
     }
-    // Marks know which messages it has missed. Without them, only a complete silence shows.
+    // Marks record which messages the node has missed. Without marks, only a complete silence of
+    // the leader can be detected.
     auto found = whySilent(node, step.at);
     const auto marked = m_cluster->whyLeaderless(node, id, step.at);
-    // A user can also pick a timer that a fault has made due, and the fault says more.
+    // In manual stepping, the user may pick a timer that was due anyway because of a fault. The
+    // fault is then the better explanation.
     if (verb == faults::actions::Verb::Pick && !marked && !found.cause) {
         return because(Trigger::Kind::Timer, node, act);
     }
@@ -277,15 +286,15 @@ void ElectionTracker::endStepDown(Instant at)
     }
 }
 
-/// The campaigns that led to an election become part of it. Those that could not succeed, behind a
-/// cut or before a recovery, stay episodes of their own.
+/// Merges the campaigns that led to an election into its episode. Campaigns that could not succeed,
+/// because they ran behind a cut link or before a recovery, remain separate episodes.
 void ElectionTracker::mergeCampaignsInto(Episode& election)
 {
     const auto winner = election.nodes.front();
     std::optional<Episode> first;
     analysis::requests::CausePtr beginning;
-    EventId recovery; // that let a candidate through
-    bool hasWaited = false; // the winner itself
+    EventId recovery; // the recovery that unblocked a candidate
+    bool hasWaited = false; // true if the winner itself had to wait for a recovery
     for (auto entry = m_series.begin(); entry != m_series.end();) {
         auto& [node, series] = *entry;
         auto episode = series.episode;
@@ -335,8 +344,8 @@ void ElectionTracker::mergeCampaignsInto(Episode& election)
     }
 }
 
-/// No campaign was seen, so a monitor may have decided it. That, or the winner, may have missed the
-/// former leader.
+/// Finds the cause of a leader change for which no campaign was seen. Either the winner or a
+/// monitor that promoted it may have stopped hearing from the former leader.
 void ElectionTracker::explainTakeover(Episode& election) const
 {
     const auto& cluster = *m_cluster;
@@ -344,7 +353,8 @@ void ElectionTracker::explainTakeover(Episode& election) const
         cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
     election.type = votes ? EpisodeType::Elected : EpisodeType::Failover;
     const auto winner = election.nodes.front();
-    // Where a node of another role decides, such as a monitor, only what that one missed counts.
+    // If a node with another role, such as a monitor, chooses the leader, only the messages that
+    // this node has missed count.
     const auto& members = cluster.about().members;
     const auto self = std::ranges::find(members, winner, &node::Member::id);
     const auto other = std::ranges::find_if(
@@ -357,7 +367,7 @@ void ElectionTracker::explainTakeover(Episode& election) const
             ? found
             : TriggerWithCause{{}, marked};
     } else if (!votes && other == members.end() && found.trigger.kind != Trigger::Kind::Down) {
-        return; // a person may have promoted it
+        return; // an operator may have promoted the winner
     }
     found.applyTo(election);
 }
@@ -382,7 +392,7 @@ void ElectionTracker::recordWin(const trace::LaneChange& lane, Instant at, bool 
         election.type = EpisodeType::Rival;
         election.epoch = lane.epoch;
     }
-    // The first polls of a cluster with shards find one leader after the other.
+    // In a sharded cluster, the first polls find several leaders, one after the other.
     if (isFirstSight && cluster.isLeader(cluster.leader)
         && !cluster.hasFacet(describe::Facet::Votes)) {
         cluster.hasShards = true;
@@ -412,7 +422,8 @@ void ElectionTracker::tick(Instant now)
 {
     std::erase_if(m_series, [&](auto& entry) {
         const auto& episode = entry.second.episode;
-        // While nobody leads, a winner may still take these campaigns into its election.
+        // Keep a series longer while there is no leader, because it may still become part of the
+        // next election.
         const auto wait =
             EpisodeCollector::repeatGap * (m_cluster->isLeader(m_cluster->leader) ? 1 : 5);
         const bool isOver = !episode.open && now - episode.to > wait;
@@ -443,14 +454,16 @@ void ElectionTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& epis
 void ElectionTracker::updateStatus(ClusterStatus& present) const
 {
     const auto& cluster = *m_cluster;
-    // Some settings of a protocol have no leader, such as a quorum store or a single decree.
+    // With some parameters a protocol has no leader, for example as a quorum store or as
+    // single-decree Paxos.
     present.hasLeaders =
         cluster.leader || (!cluster.capabilities().seesRequests && cluster.hasLeaders());
     const auto* leader = cluster.find(cluster.leader);
     for (const auto& member : cluster.members()) {
         if (cluster.isLeader(member.id)) {
             const bool isCurrent = cluster.hasShards || member.id == cluster.leader;
-            // What a real node believes is known only from a step after its successor's election.
+            // A real node counts as a stale leader only if it has taken a step since its
+            // successor's election. Otherwise its current role is unknown.
             if (isCurrent || !cluster.detectsSilenceLate() || leader == nullptr
                 || member.step > leader->lane.event) {
                 (isCurrent ? present.leaders : present.staleLeaders).push_back(member.id);

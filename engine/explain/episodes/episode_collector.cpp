@@ -29,7 +29,8 @@ ClientImpact ownCostOf(const Episode& episode)
     auto own = episode.kind == EpisodeKind::Outage || episode.kind == EpisodeKind::OfProtocol
         ? episode.impact
         : ClientImpact{};
-    if (!episode.consequences.empty()) { // these are about single requests
+    if (!episode.consequences.empty()) {
+        // The counts of single requests belong to the consequences, so leave them out.
         own = {.outage = episode.is(EpisodeType::Outage) ? own.outage : Duration::zero(),
                .latency = own.latency};
     }
@@ -101,7 +102,8 @@ void mergeRepeat(Episode& into, const Episode& repeat)
     into.isAggregate = into.isAggregate
         || (into.is(EpisodeType::Unwon)
             && std::chrono::abs(into.to - repeat.to) > std::chrono::milliseconds(300));
-    // A judge may name its findings in any order. The text must be that of the time which is shown.
+    // A checker may report its violations in any order. Keep the text of the earliest violation,
+    // because the episode shows its time.
     if (into.kind == EpisodeKind::BrokenCheck && repeat.from < into.from) {
         into.text = repeat.text;
     }
@@ -110,7 +112,8 @@ void mergeRepeat(Episode& into, const Episode& repeat)
     into.from = std::min(into.from, repeat.from);
     into.to = std::max(into.to, repeat.to);
     into.open = into.open || repeat.open;
-    // Nodes lack the same entries, and a queue has one length.
+    // These amounts are merged by their maximum, not their sum: lagging nodes lack the same
+    // entries, and the amount of a backlog is the length of one queue.
     const bool isLevel = into.kind == EpisodeKind::CatchUp || into.type == EpisodeType::Overload
         || into.type == EpisodeType::Backlog;
     into.isAggregate = into.isAggregate || repeat.isAggregate
@@ -202,7 +205,7 @@ void EpisodeCollector::add(Episode episode)
     constexpr std::size_t maxKeptChecks = 10;
     std::vector<Episode> kept(1);
     for (std::size_t i = 0; i < m_all.size(); ++i) {
-        // The first violations stay in sight, however long the run is.
+        // The first violations never go into the digest, however long the run is.
         const bool stays =
             m_all[i].kind == EpisodeKind::BrokenCheck && kept.size() <= maxKeptChecks;
         if (i < maxEpisodes / 2 && !stays) {

@@ -62,7 +62,7 @@ std::vector<analysis::stalls::Stall> stallsShownBy(const std::vector<Episode>& n
 
 } // namespace
 
-/// Passes each event, change of a lane and sample to the trackers, in one order.
+/// Passes each event, lane change and state sample to all trackers, in the order of the trace.
 class EpisodeFinder::Trackers
 {
 public:
@@ -137,7 +137,8 @@ public:
             each.timeResolution = each.logged && each.count == 1 ? each.timeResolution : grain();
         }
         if (!m_inherited.empty()) {
-            // This trace's first events only repeat the condition in which the run was.
+            // The first events of this trace only restate the faults and conditions that the
+            // inherited episodes already have.
             const auto repeatsPast = [&](const Episode& each) {
                 return each.kind == EpisodeKind::Start
                     || ((isFaultOrRecovery(each) || each.is(EpisodeType::Condition))
@@ -188,7 +189,8 @@ public:
         }
         const auto shift = *now - *then;
         m_inherited = earlier.episodeLog({}).episodes;
-        if (shift == Duration::zero()) { // the same events with another description
+        if (shift == Duration::zero()) {
+            // Both traces have the same events, and differ only in their description.
             std::erase_if(m_inherited, [](const Episode& each) { return !each.dropped; });
             return;
         }
@@ -216,7 +218,8 @@ public:
     EventId size{};
 
 private:
-    /// An event does not say who acted. A lesson has the act among its lines, and goes on telling.
+    /// Returns true if a lesson performed the act, rather than the user. Events do not record who
+    /// acted. An act counts as the lesson's if the scenario contains it and narration follows it.
     [[nodiscard]] bool isOfLesson(EventId act) const
     {
         if (!act || act > m_newestText) {
@@ -228,7 +231,7 @@ private:
 
     void nameActor(Episode& episode) const
     {
-        // Folded acts are left only as parts.
+        // An episode that merges several acts has no `act`, and lists them only in `parts`.
         const auto act = episode.act || !isFaultOrRecovery(episode) || episode.parts.empty()
             ? episode.act
             : episode.parts.front();
@@ -242,7 +245,9 @@ private:
         }
     }
 
-    /// An import knows more of elections than the lanes show, and of the nodes that log their end.
+    /// Adds the open elections, unless a log import has stored its own, more detailed episodes. In
+    /// that case, removes the crashes and stops that a node logged, because the import has those
+    /// too.
     void reportElections(Instant now, std::vector<Episode>& findings) const
     {
         if (!m_isSummarised) {
@@ -255,8 +260,8 @@ private:
         });
     }
 
-    /// A leader's log may end while the node leads. The lines of other nodes then show that its
-    /// term is over.
+    /// Removes the replaced leaders from the status. A leader's log may end while the node still
+    /// leads, and only the lines of other nodes then show that its term is over.
     void dropReplacedLeaders(EpisodeLog& log) const
     {
         const Episode* lastWin = nullptr;
@@ -283,8 +288,9 @@ private:
         });
     }
 
-    /// The newest sample can be old. Copies take one more, so that asking changes no later story.
-    /// Returns the spells.
+    /// Adds the episodes that depend on state samples to `findings`, and returns the state episodes
+    /// of single nodes. The latest sample can be old, so this takes another. It samples with copies
+    /// of the trackers, so that a call does not change later results.
     std::vector<Episode> reportStates(Instant now, std::vector<Episode>& findings) const
     {
         EpisodeCollector ended;
@@ -361,7 +367,8 @@ private:
         }
         const auto& lanes = m_trace->lanes();
         for (; m_lane < lanes.size() && lanes[m_lane].event <= id; ++m_lane) {
-            // A restart first has the old role, and then the new one.
+            // A restart records two lane changes for one event: first with the old role, then with
+            // the new role. Only the last change counts.
             const auto& lane = lanes[m_lane];
             const bool isReplaced = m_lane + 1 < lanes.size()
                 && lanes[m_lane + 1].event == lane.event && lanes[m_lane + 1].node == lane.node;
@@ -407,7 +414,8 @@ private:
             return;
         }
         const auto& checks = m_trace->about().card.invariants;
-        // Some judges speak at the end of a run, about an earlier event.
+        // Some checkers report a violation only at the end of the run. Date the episode by the
+        // earlier event that caused the violation.
         const auto step = event.cause && event.cause < id ? event.cause : id;
         const auto at = (*m_trace)[step].at;
         auto broken = episodeAt(EpisodeKind::BrokenCheck, EpisodeType::Labelled, id, at, at);
@@ -420,7 +428,8 @@ private:
         m_findings.addRepeat(std::move(broken));
     }
 
-    /// Logs have time stamps of whole seconds or milliseconds, and polls have their interval.
+    /// Collects the counts from which grain() estimates the time resolution. Log timestamps have
+    /// whole seconds or milliseconds, and a polled source has its polling interval.
     void measureGrain(const trace::Event& event)
     {
         if (m_cluster.capabilities().readsLines && event.at != m_now) {
@@ -447,7 +456,9 @@ private:
     ClusterTracker m_cluster;
     analysis::stalls::StallTracker m_stalls;
     EpisodeCollector m_findings;
-    EpisodeCollector m_electionsOfLanes; ///< are not told if the run is summarised
+    /// Collects and discards the elections found from lane changes, if a log import has stored its
+    /// own.
+    EpisodeCollector m_electionsOfLanes;
     FaultTracker m_faults;
     ElectionTracker m_elections;
     RequestTracker m_service;
@@ -456,11 +467,12 @@ private:
     CardEpisodeTracker m_rows;
     StateSampler m_sampling;
     std::vector<Episode> m_inherited;
-    std::uint64_t m_lane = 0; ///< the next change of a lane
+    std::uint64_t m_lane = 0; ///< the index of the next lane change to read
     Instant m_begin{};
     Instant m_now{};
     EventId m_newestText{};
-    std::vector<faults::actions::Act> m_scripted; ///< once a text has been told
+    /// The scenario's acts; parsed at the first Say or Ask event.
+    std::vector<faults::actions::Act> m_scripted;
     Instant m_nextTick{};
     std::int64_t m_steps = 0;
     std::int64_t m_wholeSeconds = 0;

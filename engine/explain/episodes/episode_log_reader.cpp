@@ -21,7 +21,8 @@ void EpisodeLogReader::switchToBranch(const session::Branch& branch)
     m_current = {branch.id, branch.trace, EpisodeFinder(branch.trace, branch.states),
                  !branch.abilities.fork};
     if (goesOn && m_live->trace != branch.trace) {
-        // Followed logs keep the lines of their episodes, and a new import may correct any.
+        // A followed log inherits no episodes. The new import still has the lines of the old
+        // episodes, and may correct any of them.
         if (!trace::capabilitiesOf(branch.trace->about()).readsLines) {
             m_live->finder.grow(EventId(m_live->trace->size()));
             m_current->finder.inheritEpisodes(m_live->finder);

@@ -16,7 +16,8 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-/// Rules that are never removed would otherwise pile up.
+/// Limits the list of open faults, which message rules that are never removed would otherwise fill
+/// without bound.
 constexpr std::size_t maxOpenFaults = 256;
 
 using ConditionKind = analysis::requests::FaultCondition::Kind;
@@ -130,14 +131,16 @@ void FaultTracker::handleEvent(EventId id, const trace::Event& event)
     }
 }
 
-/// The nemesis of a workload makes some partitions link by link, with an act for each.
+/// Returns true if the event continues the current cut. A workload's nemesis creates some
+/// partitions link by link, with a separate act for each link.
 bool FaultTracker::joinsCuts(const trace::Event& event) const
 {
     return m_cluster->capabilities().hasWorkload && m_current && m_current->type == EpisodeType::Cut
         && m_current->from == event.at;
 }
 
-/// Acts that leave no event of their own.
+/// Creates episodes for the acts that need no event of their own, such as replacing a disk or
+/// closing a connection.
 void FaultTracker::handleAct(EventId id, const trace::Event& event)
 {
     if (m_cluster->capabilities().readsLines) {
@@ -166,7 +169,8 @@ void FaultTracker::handleAct(EventId id, const trace::Event& event)
     }
 }
 
-/// The end of one of several overlapping faults is a recovery, whatever its events restore.
+/// Handles an act that ends one of several overlapping faults. The act is always a recovery, even
+/// if its events restore the settings of another fault.
 void FaultTracker::handleEnd(EventId id, const trace::Event& event)
 {
     const auto fault =
@@ -175,7 +179,8 @@ void FaultTracker::handleEnd(EventId id, const trace::Event& event)
         {"fault", toText(fault)}};
 }
 
-/// A cut of links that were all cut before leaves no event, but can outlast the earlier faults.
+/// Creates the episode for a cut whose links were all cut already. Such an act produces no Cut
+/// event, but it can outlast the earlier faults.
 void FaultTracker::handleCutWithoutEffect(EventId act)
 {
     const auto& recorder = m_conditions->recorder();
@@ -229,7 +234,7 @@ void FaultTracker::handleStopping(const trace::Event& event)
         return;
     }
     if (const auto text = trace::textOf(event); text.starts_with(trace::stoppingPrefix)) {
-        // Advice may follow the reason.
+        // Keep only the reason, and drop the advice that may follow the semicolon.
         m_whyStopping[event.node] =
             text.substr(0, text.find("; ")).substr(trace::stoppingPrefix.size());
     }
@@ -282,8 +287,9 @@ void FaultTracker::handleLifecycleEvent(EventId id, const trace::Event& event)
     }
 }
 
-/// A removal is no fault, and ends those of its member. If the run has no sign of the member, only
-/// the present names it.
+/// Handles the removal of a member. A removal counts as a recovery, because it ends the member's
+/// faults. A member that never appeared in the run gets no episode, and is listed only in the
+/// cluster status.
 void FaultTracker::handleRemoval(EventId id, const trace::Event& event)
 {
     auto* member = m_cluster->find(event.node);
@@ -306,9 +312,9 @@ void FaultTracker::handleCut(EventId id, const trace::Event& event)
     const bool cuts = event.kind == trace::Kind::Cut;
     auto& episode = currentEpisode(cuts ? EpisodeKind::Fault : EpisodeKind::Recovery,
                                    cuts ? EpisodeType::Cut : EpisodeType::Heal, id, event);
-    if (cuts
-        && episode.kind
-            == EpisodeKind::Recovery) { // a new partition first heals the old one's links
+    // A new partition first heals the links of the old partition, so its episode has begun as a
+    // recovery.
+    if (cuts && episode.kind == EpisodeKind::Recovery) {
         episode.kind = EpisodeKind::Fault;
         episode.type = EpisodeType::Cut;
         episode.amount = 0;
@@ -391,7 +397,8 @@ void FaultTracker::handleContactChange(EventId id, const trace::Event& event)
     m_cluster->updateStalls(event.at);
 }
 
-/// A closed connection is a fault of its own only if neither a crash nor a new one follows soon.
+/// Reports the nodes that have become silent. A closed connection counts as a silence only if
+/// neither a crash nor a reconnection follows soon.
 void FaultTracker::reportSilentNodes(EventId id, const trace::Event& event)
 {
     for (const auto& member : m_cluster->members()) {
@@ -411,7 +418,8 @@ void FaultTracker::reportSilentNodes(EventId id, const trace::Event& event)
             m_current->evidence = member.step ? std::vector{member.step, member.contactLostNote}
                                               : std::vector{member.contactLostNote};
             finishCurrentEpisode();
-            return; // an event identifies one episode
+            // An event identifies an episode, so each event can start only one silence.
+            return;
         }
     }
 }
@@ -423,7 +431,8 @@ void FaultTracker::handleAddress(EventId id, const trace::Event& event)
     }
 }
 
-/// What a watch does not see is no fault of the cluster, so nothing is told under it.
+/// Opens or closes an episode for a member or address that is not observed. This is not a fault of
+/// the cluster, so no episodes are nested under it.
 void FaultTracker::trackUnobserved(EpisodeType type, EventId id, const std::string& what,
                                    bool lasts)
 {
@@ -476,7 +485,8 @@ void FaultTracker::addProtocolEpisode(Episode episode)
     finishCurrentEpisode();
 }
 
-/// Names a partition, which only all its cuts together show.
+/// Completes an episode once all its events are known. For example, only all the cuts of an act
+/// together show that they form a partition.
 Episode FaultTracker::withFinalDetails(Episode episode) const
 {
     if (episode.type == EpisodeType::Cut
@@ -496,7 +506,7 @@ Episode FaultTracker::withFinalDetails(Episode episode) const
         const auto* heal = act ? std::get_if<faults::actions::LinkAction>(&*act) : nullptr;
         episode.isFullyHealed = !act || episode.isOfNemesis || (heal != nullptr && !heal->from);
     }
-    // The end of a drift leaves the skew that the clock has gained.
+    // When a clock drift ends, the clock keeps the skew that it has accumulated.
     if (episode.kind == EpisodeKind::Fault && episode.verb == faults::actions::Verb::ResetClock
         && episode.nodes.size() == 1) {
         const auto* left = m_conditions->find(ConditionKind::Clock, episode.nodes.front());
@@ -504,7 +514,8 @@ Episode FaultTracker::withFinalDetails(Episode episode) const
             episode.values.emplace_back("remainder", "skew");
         }
     }
-    // The trace does not say when a rule with a limit is used up.
+    // A rule with a limit is not reported as open, because the trace does not record when the limit
+    // is reached.
     const bool isLimited = episode.type == EpisodeType::Rule
         && std::ranges::any_of(episode.values,
                                [](const auto& each) {
@@ -530,7 +541,8 @@ void FaultTracker::setSilent(NodeId node, EventId id, bool isSilent)
 
 bool FaultTracker::isStillActive(const Episode& fault) const
 {
-    // The crash at a full disk counts as part of the disk's fault, but each is mended by itself.
+    // A crash caused by a full disk shares the fault id of the disk, but the node and the disk are
+    // repaired separately.
     if (fault.is(EpisodeType::DiskFull, EpisodeType::Disk)) {
         return m_conditions->recorder().isInEffect(fault.event);
     }
@@ -549,7 +561,8 @@ void FaultTracker::closeRepairedFaults(Episode& change)
                 fault.follows ? analysis::requests::FaultIds{fault.follows} : fault.parts);
             m_findings->add(std::move(fault));
         } else {
-            // Healing one link of a partition can be enough.
+            // Healing one link of a partition can be enough to restore service, so link the heal to
+            // the partition although the partition stays open.
             const bool isEased = change.is(EpisodeType::Heal) && fault.is(EpisodeType::Partition)
                 && std::ranges::find_first_of(fault.nodes, change.nodes) != fault.nodes.end();
             analysis::requests::addFaults(change.faults,
@@ -625,7 +638,8 @@ void FaultTracker::updateStatus(ClusterStatus& present) const
     appendOpenEpisodes({}, faults);
     std::erase_if(faults,
                   [](const Episode& each) { return !each.open || !isDegradingFault(each); });
-    // A line that repeats a setting adds no disturbance, unless it adds a rule.
+    // A fault that repeats an active setting is counted only once. Message rules accumulate, so
+    // each rule counts.
     for (auto each = faults.begin(); each != faults.end(); ++each) {
         const bool repeats = std::any_of(faults.begin(), each, [&](const Episode& earlier) {
             return isRepeatOf(earlier, *each) && earlier.nodes == each->nodes

@@ -48,7 +48,8 @@ EpisodeFocus focusOf(const Episode& episode, const trace::Trace& trace)
     if (episode.dropped || !episode.event || episode.event.value > trace.size()) {
         return {};
     }
-    // An election explains more than the outage around it.
+    // Focus on a nested election if there is one, because it explains more than the outage around
+    // it.
     const auto& all = episode.consequences;
     auto shown = std::ranges::find(all, EpisodeKind::Election, &Episode::kind);
     shown = shown != all.end() ? shown
@@ -58,7 +59,7 @@ EpisodeFocus focusOf(const Episode& episode, const trace::Trace& trace)
         ? episode.event
         : std::clamp(evidence.back(), episode.event, EventId(trace.size()));
 
-    // Over a longer time, single messages cannot be told apart.
+    // Limit the range, because single messages cannot be told apart in a longer one.
     constexpr Duration longest = std::chrono::milliseconds(600);
     constexpr Duration minMargin = std::chrono::milliseconds(25);
     const auto end = trace[last].at;

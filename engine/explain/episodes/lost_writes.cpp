@@ -7,7 +7,8 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-/// Why the node that had acknowledged a write no longer counted.
+/// Returns why the node that acknowledged a write could no longer supply it: the node lost its
+/// disk, went down, or was replaced as the leader.
 analysis::requests::CausePtr whyGone(const ClusterTracker& cluster,
                                      const analysis::requests::Request& write, EventId step)
 {
@@ -63,7 +64,9 @@ Episode episodeOfLoss(const ClusterTracker& cluster, const trace::WriteLoss& los
     episode.text =
         render::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
     if (isRollbackLoss(episode)) {
-        return episode; // The write was replicated, so no crash explains the loss. The remark does.
+        // The write was replicated, so no crash explains the loss. The checker's remark explains it
+        // instead.
+        return episode;
     }
     analysis::requests::CausePtr cause;
     const auto self = std::ranges::find(about.members, first->responder, &node::Member::id);

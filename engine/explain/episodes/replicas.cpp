@@ -27,7 +27,8 @@ std::optional<std::uint64_t> numberOf(const describe::Value& value)
     return value.exists() ? render::numberIn(&value) : std::nullopt;
 }
 
-/// The index of the last entry from before that epoch; nothing if a snapshot hides it.
+/// Returns the index of the last log entry from an epoch before `epoch`, or nullopt if that entry
+/// is hidden in a snapshot.
 std::optional<std::uint64_t> lastBefore(const describe::Value::List& log, std::uint64_t start,
                                         std::uint64_t epoch)
 {
@@ -39,7 +40,8 @@ std::optional<std::uint64_t> lastBefore(const describe::Value::List& log, std::u
     return start - 1 + static_cast<std::uint64_t>(first - log.begin());
 }
 
-/// A node has not caught up. It had fallen behind by the fault, and not by its end.
+/// Turns an unfinished catch-up into a lag. The lag is nested under the fault that made the node
+/// fall behind, instead of under the recovery.
 void makeLag(Episode& episode)
 {
     if (std::exchange(episode.type, EpisodeType::Lag) == EpisodeType::CatchUp) {
@@ -66,7 +68,8 @@ ReplicaTracker::ReplicaTracker(ClusterTracker& cluster, EpisodeCollector& findin
     , m_logStart(fieldName(cluster.about(), Facet::LogStart))
 {
     const auto& about = cluster.about();
-    if (!cluster.capabilities().readsLines) { // a log tells a node's position only now and then
+    if (!cluster.capabilities().readsLines) {
+        // A log file reports a node's position too rarely to track its lag.
         m_position =
             fieldName(about, cluster.hasFacet(Facet::Applied) ? Facet::Applied : Facet::Committed);
     }
@@ -86,7 +89,8 @@ std::uint64_t ReplicaTracker::maxPositionBefore(Instant at) const
     return after == m_maxPositions.begin() ? 0 : std::prev(after)->second;
 }
 
-/// A monitor keeps no data, and a spare gets none before it is added.
+/// Returns true if the node is expected to hold data. A monitor holds none, and a spare receives
+/// none until it is added.
 bool ReplicaTracker::isReplica(NodeId node) const
 {
     const auto& members = m_cluster->about().members;
@@ -131,8 +135,8 @@ bool ReplicaTracker::mayLagOrDiverge() const
     });
 }
 
-/// The position that the node should have had before a change that lets it catch up; nothing for
-/// other changes.
+/// Returns the position that the node should have reached before `change`, if that change lets it
+/// catch up. Returns nullopt for any other change.
 std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& change,
                                                                  NodeId node) const
 {
@@ -150,13 +154,14 @@ std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& 
         || (isOfOneNode && !isNamed)) {
         return std::nullopt;
     }
-    // A node that nothing kept from its leader is still a heartbeat behind.
+    // Even a well-connected follower is one heartbeat behind. So unless its link was cut, compare
+    // with the position of 200 ms earlier.
     const bool wasCut = m_cluster->isHealedAt(m_cluster->leader, node, change.from);
     const auto why = m_cluster->requestAnalysis().whySilent(node, {m_cluster->leader},
                                                             change.from - 200ms, change.from);
     if (!wasCut && why
         && std::ranges::find_first_of(why->faults, change.faults) == why->faults.end()) {
-        return std::nullopt; // another fault holds it back
+        return std::nullopt; // another fault still blocks the node
     }
     return maxPositionBefore(wasCut ? change.from : change.from - 200ms);
 }
@@ -171,7 +176,8 @@ void ReplicaTracker::handleFaultOrRecovery(const Episode& change)
         }
         if (isNamed && change.type == EpisodeType::Silence && m_cluster->detectsSilenceLate()
             && replica.episode && replica.episode->event > m_cluster->find(node)->step) {
-            replica.episode.reset(); // its position was already unknown
+            // The lag was found after the node's last step, when its position was already unknown.
+            replica.episode.reset();
         }
         if (isNamed && change.kind == EpisodeKind::Fault && replica.episode
             && !m_cluster->find(node)->isUp()) {
@@ -182,7 +188,7 @@ void ReplicaTracker::handleFaultOrRecovery(const Episode& change)
             || !isReplica(node) || (replica.episode && replica.episode->type != EpisodeType::Lag)) {
             continue;
         }
-        // It replaces the episode of the lag, which has the same number.
+        // The catch-up replaces an open lag episode, which would report the same number of entries.
         replica.target = maxPositionBefore(change.from);
         replica.episode =
             Episode{EpisodeKind::CatchUp, EpisodeType::CatchUp, change.from, change.from, true};
@@ -203,14 +209,16 @@ void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t 
     const auto top = m_maxPositions.back().second;
     auto& episode = replica.episode;
     if (episode && episode->type == EpisodeType::CatchUp) {
-        // Without votes, a promoted node passes the target with writes of its own.
+        // In a protocol without votes, a promoted node would reach the target with its own new
+        // writes, which is not a catch-up.
         if (m_cluster->isLeader(node) && !m_cluster->hasFacet(Facet::Votes)) {
             makeLag(*episode);
             closeEpisode(episode, at);
         } else if (m_cluster->isLeader(node) && node == m_cluster->leader && m_reportsDivergence
                    && position < replica.target) {
-            // An elected leader fetches no entries: it has had them all along, or replaces them.
-            // A deposed leader that has not yet heard of its successor does catch up.
+            // An elected leader fetches no entries: either it already has them, or it replaces
+            // them. In contrast, a deposed leader that has not yet heard of its successor does
+            // catch up.
             episode.reset();
         } else if (position >= replica.target) {
             episode->evidence.push_back(id);
@@ -225,7 +233,7 @@ void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t 
     const bool mayBeSilent = m_cluster->detectsSilenceLate()
         && at - m_cluster->find(node)->steppedAt >= tolerance
         && *replica.position >= maxPositionBefore(at - trace::silentAfter - 2s);
-    // While nobody leads, nobody moves ahead.
+    // Start no lag episode while the leader is gone, because no node advances then.
     const bool isLed = !m_cluster->leader || m_cluster->isLeader(m_cluster->leader);
     if (!episode && !mayBeSilent && isLed && isReplica(node)) {
         const auto passed = std::ranges::upper_bound(m_maxPositions, *replica.position, {},
@@ -237,7 +245,8 @@ void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t 
         const auto why = m_cluster->causeOfSilence(m_cluster->leader, node, at);
         if (2 * (why.trigger.to - why.trigger.from) >= tolerance) {
             why.applyTo(*episode);
-        } else { // some messages still arrive, or its answers do not
+        } else {
+            // Some of the leader's messages still arrive, or the node's responses do not.
             const auto& facts = m_cluster->requestAnalysis();
             const auto there = facts.whySilent(node, {m_cluster->leader}, passed->first, at);
             const auto cause =
@@ -259,11 +268,14 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
     }
     std::vector<std::pair<NodeId, std::uint64_t>> positions;
     auto top = m_maxPositions.empty() ? 0 : m_maxPositions.back().second;
-    if (m_log.empty() && m_cluster->leader) { // offsets of different histories do not compare
+    if (m_log.empty() && m_cluster->leader) {
+        // Use only the leader's position, because the offsets of different histories are not
+        // comparable.
         top = numberOf(fields.field(m_cluster->leader, m_position)).value_or(top);
     }
     for (const auto& member : m_cluster->members()) {
-        // A real node's record may begin late, with a restart after which it applies its log anew.
+        // Skip a real node that has only just appeared. Its recording may begin with a restart,
+        // after which it applies its log again from a low position.
         if (m_cluster->detectsSilenceLate() && !m_replicas.contains(member.id)
             && (!member.step || at - member.listensSince < toleratedLag)) {
             continue;
@@ -302,7 +314,8 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
     compareLogs(id, at, fields);
 }
 
-/// Nodes can disagree about it; the least one never claims too much.
+/// Reads the quorum size from the nodes' states. If the nodes disagree, uses the smallest size, so
+/// that a missing quorum is never reported wrongly.
 void ReplicaTracker::readQuorum(Instant at, const trace::MemberFields& fields)
 {
     std::uint64_t minimum = 0;
@@ -338,13 +351,14 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
             || std::ranges::count(fields.changed(), node) == 0) {
             continue;
         }
-        // A later leader does not change which entries the first one lacked.
+        // An open divergence keeps the epoch and the common index of the leader that first lacked
+        // the entries, even if another leader follows.
         auto& divergence = replica.divergence;
         const auto epoch = divergence ? divergence->epoch : m_cluster->leaderEpoch;
         replica.common = divergence ? replica.common : *m_inherited;
         const auto last = lastOld(node, epoch).value_or(0);
         if (last <= replica.common || *position > replica.common) {
-            if (last > replica.common) { // a later leader has kept them
+            if (last > replica.common) { // a later leader has kept the entries
                 divergence.reset();
             }
             closeEpisode(divergence, at);
@@ -373,8 +387,9 @@ void ReplicaTracker::handleFailover(EventId id, NodeId former, const trace::Stat
     for (auto& [node, replica] : m_replicas) {
         replica.mayDiverge = m_reportsDivergence;
     }
-    // With votes, the winner has all acknowledged entries or a check breaks. A run with marks has
-    // its losses beside its events.
+    // Search the logs for lost writes only if nothing else reports them. In a protocol with votes,
+    // a winner that lacks an acknowledged entry violates an invariant. A trace with marks stores
+    // its own list of lost writes.
     if (cluster.requestAnalysis().hasMarks() || m_log.empty() || cluster.hasFacet(Facet::Votes)
         || !cluster.capabilities().seesEachState) {
         return;

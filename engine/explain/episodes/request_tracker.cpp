@@ -20,7 +20,8 @@ Duration recentTime(Duration outageTimeout)
     return std::max<Duration>(1s, outageTimeout);
 }
 
-/// A client's try in vain, until its next one. Unknown for another event.
+/// Returns a trigger for the client's futile attempt `id`, which lasts until the next attempt. The
+/// trigger is Unknown if `id` is not a client's Send.
 Trigger triggerOfTry(const analysis::requests::RequestTracker& requests, const trace::Trace& trace,
                      EventId id, Instant until)
 {
@@ -47,7 +48,7 @@ Trigger triggerOfTry(const analysis::requests::RequestTracker& requests, const t
 std::string reasonOfRefusal(const trace::Event& reply)
 {
     const auto body = reply.payload ? reply.payload->describe() : describe::Value();
-    // A failed operation of a Jepsen history has an error.
+    // In a Jepsen history, a failed operation has its reason in the field "error".
     for (const auto* name : {"reason", "error"}) {
         const auto* field = body.exists() ? body.find(name) : nullptr;
         if (field != nullptr && field->exists() && field->kind() == describe::ShapeKind::Text) {
@@ -79,13 +80,15 @@ void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Re
 {
     if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause
         || event.kind == trace::Kind::Cut) {
-        m_untestedFault =
-            id; // handleFaultOrRecovery() hears of it only once another event has followed
+        // Record the fault now, because handleFaultOrRecovery() is called only after a further
+        // event.
+        m_untestedFault = id;
     }
     for (const auto& outages = m_requests->outageDetector().ended(); m_outages < outages.size();
          ++m_outages) {
         const auto& outage = outages[m_outages];
-        // A success ends the failures of an outage, unless the service keeps coming and going.
+        // The success that ends an outage also clears the recent failure from the status, unless
+        // another outage ended shortly before.
         const bool recurs =
             m_outages > 0 && outage.from - outages[m_outages - 1].to <= recentTime(outageTimeout());
         m_failedAt = outage.last && !recurs && m_failedAt <= outage.to ? std::nullopt : m_failedAt;
@@ -103,7 +106,8 @@ void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Re
     }
 }
 
-/// The owner that has answered is the last one in the chain of the answer's causes.
+/// Records which node owns the request's key. This is the first owner node that is found by
+/// following the causes of the response backwards.
 void RequestTracker::recordKeyOwner(const Request& request)
 {
     const auto key = m_keys.size() <= maxKeys ? keyOf(request) : std::nullopt;
@@ -131,7 +135,7 @@ void RequestTracker::handleFaultOrRecovery(const Episode& change)
     }
     if (change.kind == EpisodeKind::Fault) {
         m_untestedFault = change.event;
-        // A line that was long before the fault is not its doing.
+        // Close an overload that began before the fault, so that it is not attributed to the fault.
         if (auto line = episodeOfBacklog(change.from); line && line->is(EpisodeType::Overload)) {
             line->open = false;
             m_findings->addRepeat(std::move(*line));
@@ -197,7 +201,8 @@ std::optional<Episode> RequestTracker::episodeOfBacklog(Instant now) const
     return episode;
 }
 
-/// Without marks, only the roles and the links tell something.
+/// Infers a cause from the roles and the cut links alone, for a trace without marks. Returns an
+/// empty result if the trace has marks.
 TriggerWithCause RequestTracker::causeWithoutMarks(const Request* request, Instant from,
                                                    Instant to) const
 {
@@ -210,10 +215,11 @@ TriggerWithCause RequestTracker::causeWithoutMarks(const Request* request, Insta
         return found;
     }
     const auto asked = cluster.trace()[request->begin].peer;
-    // A follower passes a request on to the leader that it knows. The next leader never gets it.
+    // A follower forwards a request to the leader that it knows. If that leader is gone, the next
+    // leader never receives the request, so check the cluster at the time of sending.
     if (!request->hasResponse() && request->tries <= 1) {
         auto atArrival = cluster.causeOfUnavailability(request->begun, request->begun).cause;
-        // The leader may also have gone while the request was on its way there.
+        // The leader may also have failed while the request was in flight to it.
         const auto soon =
             std::min(to, request->begun + analysis::requests::OutageDetector::minOutageThreshold);
         atArrival = atArrival ? atArrival : cluster.causeOfUnavailability(soon, soon).cause;
@@ -246,7 +252,8 @@ void RequestTracker::attributeRequest(Episode& episode, const Request& request,
                                .cause;
         cause = analysis::requests::hasRootCauses(other) ? other : cause;
     }
-    // A request that only waited in line says nothing of its own key or client.
+    // A request that was slow only because it waited for a free client does not show that its key
+    // was affected. Its cause gets the min weight.
     const bool isHit = request.begin
         && (!episode.is(EpisodeType::Slow, EpisodeType::Hanging)
             || episode.to - request.begun > m_cluster->requestAnalysis().slowThreshold());
@@ -315,7 +322,8 @@ void RequestTracker::handleRequestEnd(const Request& request, std::optional<Epis
         episode.impact.stale = 1;
         addNode(episode.nodes, request.responder);
     } else {
-        // A conflict between healthy transactions is routine.
+        // A conflict between healthy transactions is routine, and does not count for the cluster
+        // status.
         m_failedAt = type != EpisodeType::Failed || analysis::requests::hasRootCauses(harm.failure)
                 || !m_cluster->requestAnalysis().hasMarks()
             ? request.ended
@@ -337,8 +345,9 @@ void RequestTracker::handleRequestEnd(const Request& request, std::optional<Epis
     m_findings->addRepeat(std::move(episode));
 }
 
-/// What clients met at some evenly spread instants, as legs of equal length. Between quick
-/// failures, the cause of the next one counts.
+/// Samples what the clients were waiting for at evenly spaced instants of the outage, and returns
+/// one segment for each instant. An instant between two quick failures takes the cause of the next
+/// failure.
 std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Outage& outage) const
 {
     constexpr int instants = 16;
@@ -376,7 +385,8 @@ std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Ou
         std::copy_n(m_requests->running().begin(),
                     std::min(maxRunning, m_requests->running().size()),
                     std::back_inserter(witnesses));
-        // Old requests may hang for a fault that spares others. A young one shows what stops all.
+        // Try a recent request first. Old requests may hang because of a fault that spares other
+        // requests, whereas a recent request shows what blocks them all.
         const auto young =
             std::ranges::upper_bound(all, at - outageTimeout() / 2, {}, [&](const Request& each) {
                 return m_cluster->trace()[each.first].at;
@@ -393,7 +403,8 @@ std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Ou
                 ? cause
                 : analysis::requests::mergeCauses(cause, causeAt(all[number], at));
         }
-        // A try that no real node has read leaves no path.
+        // An attempt that no real node has received has no path, so fall back on a missing quorum
+        // or leader.
         cause = !cause && !m_cluster->capabilities().seesStart
             ? m_cluster->causeOfUnavailability(at, at).cause
             : cause;
@@ -475,13 +486,15 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
     const auto& running = m_requests->running();
     const auto outage = m_requests->currentOutage(now);
     const auto& source = m_cluster->capabilities();
-    // The clients of real nodes may just ask seldom.
+    // On real nodes, a short time without responses may only mean that the clients send few
+    // requests.
     const bool isBrief = !source.seesStart && isRecent(m_servedAt);
     if (outage && !isBrief && (outage->open || now - outage->to <= outageTimeout())) {
         present.service = source.seesStart || !running.empty() || outage->errorResponses > 0
             ? Service::Unserved
             : Service::NoneSeen;
-        // An outage counts only the time in which clients ask.
+        // Prefer the time since the last success, because the outage counts only the time in which
+        // clients were sending requests.
         present.outage =
             source.seesStart && m_servedAt ? now - *m_servedAt : outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {
@@ -496,7 +509,7 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
     } else if (const auto& ended = m_requests->ended(); !ended.empty()
                && m_requests->all()[ended.back()].outcome == Outcome::Failed
                && isRecent(m_requests->all()[ended.back()].ended)) {
-        present.service = Service::Partly; // routine failures are no outage
+        present.service = Service::Partly; // routine failures are not an outage
     } else {
         present.service = running.empty() && !isRecent(m_failedAt) && !source.othersMayWrite
             ? Service::Idle

@@ -15,7 +15,7 @@ bool StateSampler::shouldSample(const trace::Event& event)
         m_due = event.at + 1ms;
         return false;
     }
-    // Routine samples leave half of the credit to those that time a catch-up.
+    // Routine samples leave half of the credit for the frequent samples that time a catch-up.
     const bool isRoutine =
         event.kind != Kind::Act && (!m_recoveredAt || event.at - *m_recoveredAt > 1s);
     if ((event.at < m_due && event.kind != Kind::Act)

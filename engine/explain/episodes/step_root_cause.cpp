@@ -30,7 +30,8 @@ render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis& known
     const auto faultOf = [](const analysis::requests::CausePtr& cause) {
         return cause->faults.empty() ? EventId() : cause->faults.back();
     };
-    // A mere list of beliefs is about other nodes than those of this step too.
+    // Give the lowest rank to a cause that has only beliefs and no waits, because those beliefs can
+    // concern nodes that are unrelated to this step.
     const auto rankOf = [&](const analysis::requests::CausePtr& cause) {
         return cause->waits.empty() && !cause->beliefs.empty() ? EventId() : faultOf(cause);
     };
@@ -56,7 +57,8 @@ render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis& known
         return {};
     }
     newest = withStoppedPeer(newest, run[step].at - Duration(1), known.conditions());
-    // Beliefs hold at the step itself, however old their faults are.
+    // A cause with beliefs is not reported as past. The beliefs still hold at the step, even if
+    // their faults have ended.
     const bool isPast = (newest->beliefs.empty() || newest->waits.empty())
         && std::ranges::any_of(newest->faults, [&](EventId fault) {
                             return known.conditions().endOf(fault) < run[step].at;

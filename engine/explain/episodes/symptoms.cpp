@@ -18,7 +18,7 @@ constexpr std::string_view heardByPeers =
 constexpr std::string_view nobodyHeard =
     "The explorer has lost all nodes; whether clients waited is not known";
 
-/// Whether a wait of the effect could not end without the fault's nodes.
+/// Returns true if the effect has a wait that could not end without the fault's nodes.
 bool waitsForNodesOf(const Episode& effect, const Episode& fault)
 {
     const auto isSpared = [&](NodeId node) { return std::ranges::count(fault.nodes, node) == 0; };
@@ -32,7 +32,8 @@ bool waitsForNodesOf(const Episode& effect, const Episode& fault)
     });
 }
 
-/// Whether one of the fault's nodes is the effect's subject, waits in it, or is waited for.
+/// Returns true if one of the fault's nodes is a node of the effect, waits in its cause, or is
+/// needed by one of its waits.
 bool involves(const Episode& effect, const Episode& fault)
 {
     const auto isHit = [&](NodeId node) { return std::ranges::count(fault.nodes, node) > 0; };
@@ -43,7 +44,8 @@ bool involves(const Episode& effect, const Episode& fault)
         || std::ranges::any_of(effect.reasons, waitsThere);
 }
 
-/// Whether the effect had brought answers or was over before the silent node took its last step.
+/// Returns true if the silence cannot have caused the effect: the effect began before the silent
+/// node's last step, and it either consists of failure responses or ended before the silence.
 bool precedes(const Episode& effect, const Episode& silence)
 {
     if (!silence.is(EpisodeType::Silence) || silence.evidence.size() < 2
@@ -54,7 +56,7 @@ bool precedes(const Episode& effect, const Episode& silence)
         || (effect.kind == EpisodeKind::OfProtocol && !effect.open && effect.to <= silence.from);
 }
 
-/// In the order of their beginnings.
+/// Returns the findings of the given type, sorted by their start.
 std::vector<Episode*> silencesIn(std::vector<Episode>& findings,
                                  EpisodeType type = EpisodeType::Silence)
 {
@@ -68,7 +70,8 @@ std::vector<Episode*> silencesIn(std::vector<Episode>& findings,
     return silences;
 }
 
-/// The nodes of one host fall silent together, and return together. That is one fault.
+/// Merges the silences that begin and end together into one fault. For example, all nodes on one
+/// host fall silent together and return together.
 void joinSilences(std::vector<Episode>& findings, EpisodeType type)
 {
     Episode* first = nullptr;
@@ -96,7 +99,8 @@ bool isEffectOf(const Episode& effect, const Episode& fault)
         : fault.is(EpisodeType::Silence)                     ? trace::silentAfter
                                                              : 0s;
     const auto onset = fault.from - lateBy;
-    // A long wait may begin a while before a silence, whose onset is only estimated.
+    // Allow a long wait to begin somewhat before the fault, because the onset of a silence is only
+    // an estimate.
     const auto wait =
         effect.is(EpisodeType::Outage) ? effect.to - effect.from : effect.impact.latency;
     const auto lead = std::clamp<Duration>(wait / 2, 1s, fault.is(EpisodeType::Silence) ? 2s : 1s);
@@ -114,7 +118,8 @@ bool isEffectOf(const Episode& effect, const Episode& fault)
         || (lateBy > 0s && (isOfItsNodes || waitsForNodesOf(effect, fault)));
 }
 
-/// A leader that the observer does not hear may still serve.
+/// Returns true if the leader is up, or if only the observer has lost contact with it. Such a
+/// leader may still serve clients.
 bool mayStillLead(ClusterTracker& cluster)
 {
     const auto* leader = cluster.find(cluster.leader);
@@ -122,7 +127,7 @@ bool mayStillLead(ClusterTracker& cluster)
         || (cluster.detectsSilenceLate() && leader != nullptr && leader->contactLostNote);
 }
 
-/// How long the node was neither paused nor down.
+/// Returns how long the node was neither paused nor down in [from, to].
 Duration runningTimeOf(const ClusterTracker& cluster, NodeId node, Instant from, Instant to)
 {
     using Condition = analysis::requests::FaultCondition::Kind;
@@ -136,8 +141,9 @@ Duration runningTimeOf(const ClusterTracker& cluster, NodeId node, Instant from,
     return ran;
 }
 
-/// A record that came late can show that the node's peers had lost it too: they sent to it, and no
-/// message passed either way. Nodes that were also `late` may share its host, and do not count.
+/// Searches a node's late events for intervals in which its peers had lost contact with it too:
+/// they sent to the node, but no message passed in either direction. Peers whose events were also
+/// `late` may share the node's host, and are ignored.
 std::vector<Episode> isolationsBetween(const ClusterTracker& cluster, EventId begin, EventId end,
                                        std::map<NodeId, EventId> late)
 {
@@ -199,8 +205,9 @@ SymptomTracker::SymptomTracker(ClusterTracker& cluster, EpisodeCollector& findin
 {
 }
 
-/// Whether it only repeats that its node is down or silent, or that the observer had no contact.
-/// A node that has restarted meanwhile has no note of that.
+/// Returns true if the symptom only repeats that its node is down or silent, or that the observer
+/// had no contact with it. A node that has restarted in the meantime has no note about the lost
+/// contact.
 bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
 {
     const auto* member = m_cluster->find(trace::memberNamed(m_cluster->about(), symptom.node));
@@ -209,7 +216,8 @@ bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
             || member->lane.life == trace::Life::Crashed);
 }
 
-/// Tells of a time whose record came late, unless the node itself stood still.
+/// Reports an interval whose events reached the observer late. Time in which the node itself was
+/// paused or down does not count towards the min length of such an interval.
 void SymptomTracker::handleContactChange(EventId id, const trace::Event& event)
 {
     if (const auto note = m_heardLate.extract(event.node)) {
@@ -258,8 +266,9 @@ void SymptomTracker::handleDrop(const trace::Event& event)
     }
 }
 
-/// A node can fail long after the observer's connection has stalled. The fault then begins between
-/// the node's last message to a peer and the moment at which a peer had lost its connection.
+/// Corrects the start of silences. A node can fail long after the observer's connection has
+/// stalled. The fault then begins between the node's last message to a peer and the moment at which
+/// a peer lost its connection to the node.
 void SymptomTracker::dateSilences(std::vector<Episode>& episodes) const
 {
     const auto& trace = m_cluster->trace();
@@ -364,7 +373,8 @@ Episode& SymptomTracker::add(Episode episode, const trace::Symptom& symptom)
             && std::ranges::count(each.symptoms, symptom) == 0;
     });
     if (same == m_recent.end()) {
-        if (m_recent.size() > 4 * trace::maxSymptoms) { // only a senseless file has so many
+        if (m_recent.size() > 4 * trace::maxSymptoms) {
+            // Only a malformed file has this many symptoms.
             m_recent.erase(m_recent.begin());
         }
         same = m_recent.insert(m_recent.end(), std::move(episode));
@@ -386,7 +396,8 @@ void SymptomTracker::endSymptom(EventId id, const trace::Symptom& symptom, bool 
         return;
     }
     const auto at = m_cluster->trace()[id].at;
-    auto begun = symptom; // its words may have changed since
+    // Report the text with which the symptom began, because the text may have changed since.
+    auto begun = symptom;
     for (auto& each : m_recent) {
         if (const auto part = std::ranges::find(each.parts, *reported); part != each.parts.end()) {
             begun = each.symptoms.at(static_cast<std::size_t>(part - each.parts.begin()));
@@ -405,7 +416,8 @@ void SymptomTracker::endSymptom(EventId id, const trace::Symptom& symptom, bool 
 
 void SymptomTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episodes) const
 {
-    // A closed connection counts as a silence only after a while, but that begins at its note.
+    // A closed connection is reported as a silence only after a delay. Date the silence back to the
+    // note about the lost connection.
     for (auto& each : episodes) {
         if (each.is(EpisodeType::Silence) && m_cluster->detectsSilenceLate()) {
             each.from = m_cluster->trace()[each.evidence.back()].at;
@@ -418,7 +430,8 @@ void SymptomTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episo
             silences[i]->text = heardByPeers;
             silences[i]->kind = EpisodeKind::OfProtocol;
         }
-        // One tunnel to all nodes has stalled, or all have stopped. Nobody can tell which.
+        // All nodes fell silent together. Either a shared tunnel has stalled or all nodes have
+        // stopped, and the trace cannot tell which.
         if (m_cluster->detectsSilenceLate() && members > 1 && i + 1 >= members
             && silences[i]->from - silences[i + 1 - members]->from <= 1s) {
             for (auto* each : std::span(silences).subspan(i + 1 - members, members)) {
@@ -433,7 +446,9 @@ void SymptomTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episo
     }
 }
 
-/// Steps are newer than polls, but they do not show that a node has stepped aside.
+/// Adds the active symptoms to the status. A node that reports that it has withdrawn from the
+/// cluster is removed from the leaders: its steps are newer than the polls, but they do not show
+/// the withdrawal.
 void SymptomTracker::updateStatus(ClusterStatus& present) const
 {
     for (const auto& [note, symptom] : m_cluster->requestAnalysis().conditions().symptoms()) {
@@ -443,7 +458,7 @@ void SymptomTracker::updateStatus(ClusterStatus& present) const
             std::erase(present.staleLeaders, node);
         }
         if (symptom.name == trace::disconnectedSymptom) {
-            present.cutLinks = 0; // each is named
+            present.cutLinks = 0; // the symptoms already name each lost connection
         }
         if (symptom.name != trace::unreachedSymptom || m_reported.contains(note)
             || isAbsent(symptom)) {
@@ -484,7 +499,8 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
     joinSilences(findings, EpisodeType::Silence);
     joinSilences(findings, EpisodeType::HeardLate);
     std::vector<const Episode*> faults;
-    std::vector<const Episode*> failures; // too many for a routine conflict
+    // The episodes with more failed requests than a routine conflict explains.
+    std::vector<const Episode*> failures;
     for (const auto& each : findings) {
         if (each.impact.failed > 2 && !each.follows) {
             failures.push_back(&each);
@@ -508,7 +524,7 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
         constexpr std::ptrdiff_t maxSearched = 64;
         const auto last = std::ranges::upper_bound(
             faults, each.from + trace::disconnectedAfter + 1s, {}, &Episode::from);
-        // Of several faults at that time, one that it has met comes first.
+        // If several faults fit the time, prefer a fault whose nodes the episode involves.
         const Episode* fault = nullptr;
         for (auto one = last - std::min(last - faults.begin(), maxSearched); one != last; ++one) {
             if (isEffectOf(each, **one)

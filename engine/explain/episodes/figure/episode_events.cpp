@@ -58,7 +58,8 @@ private:
 
     static constexpr std::size_t maxPeers = 8;
     static constexpr int maxHops = 4;
-    static constexpr std::uint64_t maxRead = 20'000; ///< events, for each search
+    /// The max number of events that one search reads.
+    static constexpr std::uint64_t maxRead = 20'000;
 
     template <class Fits>
     [[nodiscard]] std::vector<EventId> after(EventId first, Fits fits) const
@@ -81,7 +82,7 @@ private:
         });
     }
 
-    /// What the act has done to nodes and links.
+    /// Adds the events in which the episode's act changed nodes and links.
     void addChanges()
     {
         const auto& begin = m_trace[m_episode.event];
@@ -99,13 +100,15 @@ private:
         }
     }
 
-    /// A result that the operator's request of this episode has asked for, such as a moved shard.
+    /// Returns true if `result` is a disk write that the episode's operator request caused, such as
+    /// the write that moves a shard.
     [[nodiscard]] bool isOperatorsWrite(EventId result) const
     {
         return m_episode.is(EpisodeType::Request) && m_trace[result].kind == EventKind::Write;
     }
 
-    /// The witness stands for all requests, and for what happens to each of them.
+    /// Returns true if `result` is about client requests. The figure leaves such a result out,
+    /// because the example request (the witness) represents all requests.
     [[nodiscard]] bool isOfRequests(const Episode& result) const
     {
         if (result.kind != EpisodeKind::OfProtocol || !result.event) {
@@ -136,7 +139,8 @@ private:
             && (result.count > 1 || m_witness != nullptr)) {
             evidence.resize(std::min<std::size_t>(evidence.size(), 1));
         }
-        // States are read only now and then, at an event that may be about something else.
+        // The evidence can be a state sample, which is taken at an arbitrary event. Drop such an
+        // event if it happened on an unrelated node.
         if (result.kind == EpisodeKind::OfProtocol || result.kind == EpisodeKind::CatchUp) {
             std::erase_if(evidence, [&](EventId id) {
                 return m_trace[id].kind != EventKind::Note
@@ -155,7 +159,8 @@ private:
         }
     }
 
-    /// The node's first exchanges with the member that it heard last, and the last exchange.
+    /// Adds the messages of a catch-up: the node's first few exchanges and its last exchange with
+    /// the member that it heard from last.
     void addCatchingUp(NodeId node, EventId begin, EventId end)
     {
         const auto steps = after(begin, [&](const trace::Event& event) {
@@ -172,7 +177,8 @@ private:
         }
     }
 
-    /// The last messages that led there. A vote needs the answers of the others too.
+    /// Adds the last few messages that led to `result`. For an election, also adds the vote
+    /// requests to the other nodes and their responses.
     void addPathTo(EventId result, bool isVote)
     {
         auto step = result;
@@ -200,11 +206,12 @@ private:
         }
     }
 
-    /// What a step has sent, and the answers that were back by `until`.
+    /// Adds the messages that a step sent, and the responses that arrived up to `until`.
     void addRound(EventId step, EventId until)
     {
         auto sends = effectsOf(step, EventKind::Send);
-        // A leader that steps down answers all its clients, and each would get a lane.
+        // Omit the responses to clients. A leader that steps down responds to all its clients, and
+        // each client would get a lane.
         if (sends.size() > 1) {
             std::erase_if(sends, [&](EventId id) { return isClient(m_trace[id].peer); });
         }
@@ -224,7 +231,8 @@ private:
         }
     }
 
-    /// Another message rule may have dropped it.
+    /// Returns true if the episode's message rule matches the dropped message. Another rule may
+    /// have caused the drop.
     [[nodiscard]] bool fitsTheRule(const trace::Event& drop) const
     {
         const auto& payload = m_trace[m_episode.event].payload;
@@ -239,7 +247,8 @@ private:
             && fits("to", about.nameOf(drop.peer)) && sent && fits("message", sent->name());
     }
 
-    /// Where nothing followed: the first message that met the change, and its answer.
+    /// Adds the first message that the fault or recovery affected, and the response. This is the
+    /// fallback for a figure that would have no message.
     void addFirstMessage()
     {
         const bool hasEnd = m_episode.kind == EpisodeKind::Fault && !m_episode.open;
@@ -260,7 +269,8 @@ private:
         }
     }
 
-    /// A request's waits cover only its own time.
+    /// Adds the idle intervals before and after the example request to the diagram's waits. The
+    /// request's own waits cover only the time in which it was pending.
     void addGapsAround(const RequestExplanation& witness, render::SequenceEvents& diagram) const
     {
         const auto begin = witness.request.submittedAt;
@@ -268,7 +278,8 @@ private:
         for (const auto id : diagram.events) {
             instants.insert(m_trace[id].at);
         }
-        // Faults begin and end between two gaps, and not within one.
+        // Also split the intervals where a fault begins or ends, so that no such event lies inside
+        // an interval.
         const auto first = *instants.begin();
         const auto& changes = m_trace.lanes();
         std::set<NodeId> shown(diagram.nodes.begin(), diagram.nodes.end());
@@ -303,7 +314,8 @@ private:
     const RequestExplanation* m_witness;
     EventId m_last;
     std::set<EventId> m_events{};
-    std::set<std::pair<NodeId, NodeId>> m_touched{}; ///< links, and nodes after no node
+    /// The links and nodes that the act changed. A node is stored as the pair (no node, node).
+    std::set<std::pair<NodeId, NodeId>> m_touched{};
 };
 
 } // namespace

@@ -22,8 +22,8 @@ Figure withKeyOfGuesses(Figure figure, const render::Vocabulary& vocabulary)
     return figure;
 }
 
-/// The faults of a protocol's own that hit the request, such as a slow backend. A lane's other bars
-/// keep their place.
+/// Adds bars for the protocol-specific faults that affected the request, such as a slow backend. A
+/// lane that already has a bar gets no further bar.
 void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanation& request,
                          const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
@@ -44,7 +44,8 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
     }
 }
 
-/// If the text names a client that waited, the figure shows the request of that one.
+/// Selects the example request for an episode's figure. If the episode's text names a client that
+/// waited, this is the request of that client.
 std::optional<RequestSelector> witnessOf(const Episode& episode, const trace::Trace& trace)
 {
     auto pick = exampleRequestOf(episode, trace.about());

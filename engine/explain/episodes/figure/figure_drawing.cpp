@@ -13,12 +13,12 @@ namespace {
 struct FigureColumn
 {
     const render::TextMeasure& measure;
-    render::Drawing drawing; ///< has the column's width
+    render::Drawing drawing; ///< its width is the column's width
 
     void write(const std::string& text, double size, render::ColorRole color, render::Typeface face,
                double indent = 0)
     {
-        // Other people's fonts may be wider.
+        // Wrap at 94 % of the width, because the fonts on the reader's machine may be wider.
         for (auto& line :
              render::wrapText(measure, text, face, size, 0.94 * drawing.width - indent)) {
             drawing.height += std::round(1.45 * size);
@@ -84,7 +84,7 @@ struct FigureColumn
     }
 };
 
-/// The lines of an incident stand beside its table.
+/// Draws an incident: its text lines beside its cost table, and then its timeline strip.
 void writeIncidentCard(FigureColumn& page, const Figure& figure)
 {
     constexpr double gap = 10;

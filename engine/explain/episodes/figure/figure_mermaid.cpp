@@ -33,7 +33,7 @@ public:
             });
         }
         if (m_lanes.empty()) {
-            m_lanes.emplace_back(); // a note needs one
+            m_lanes.emplace_back(); // Mermaid needs a participant for a note
         }
         m_pitch = std::clamp(1000 / static_cast<int>(m_lanes.size()), 56, 400);
         m_out = R"(%%{init: {"sequence": {"actorMargin": 16, "height": 36, "width": )"
@@ -66,7 +66,8 @@ public:
                              .event = bar.from});
             }
         }
-        // A wait follows the rows that it shades.
+        // The row of a wait comes after the rows that it shades, so look ahead to begin the
+        // shading.
         bool isShaded = false;
         for (auto row = rows.begin(); row != rows.end(); ++row) {
             const auto wait = std::ranges::find(row, rows.end(), Row::Kind::Wait, &Row::kind);
@@ -86,12 +87,13 @@ public:
 
     std::string finish(const DiagramSource& imprint)
     {
-        constexpr std::size_t longestScenario = 10'000; // comments count against Mermaid's limit
+        // Comments count towards Mermaid's size limit, so a long scenario is left out.
+        constexpr std::size_t longestScenario = 10'000;
         noteAcross({imprint.line});
         std::istringstream lines(imprint.scenario.size() <= longestScenario ? imprint.scenario
                                                                             : "");
         for (std::string line; std::getline(lines, line);) {
-            // Mermaid obeys a directive even in a comment.
+            // Mermaid executes a %% directive even inside a comment, so escape a line that has one.
             const bool isPlain = std::search_n(line.begin(), line.end(), 2, '%') == line.end();
             m_out += line.empty()
                 ? ""
@@ -127,7 +129,8 @@ private:
     void noteAcross(const std::vector<std::string>& texts)
     {
         const auto last = std::ssize(m_lanes) - 1;
-        // From left to right, Mermaid would make the last column half as wide as the text.
+        // List the participants from right to left. In the other order, Mermaid would make the last
+        // column half as wide as the text.
         m_out += fmt::format("    Note over p{}{}: {}\n", last, last > 0 ? ",p0" : "",
                              within(last, texts));
     }

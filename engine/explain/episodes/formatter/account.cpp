@@ -1,4 +1,5 @@
-/// Orders what is told under a title: the costs, their causes, and then what the cluster did.
+/// Orders the lines under an episode's title: the impact on clients, its cause, and then the
+/// cluster's reactions.
 
 #include "engine/explain/episodes/episode_collector.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
@@ -21,7 +22,8 @@ void addToEffects(std::vector<Episode>& effects, const Episode& effect)
     }
 }
 
-/// The card's "3 sagas are undone" and "3 requests were undone" are one fact.
+/// Merges a card's episode with the failed requests that have the same label. For example, "3 sagas
+/// were compensated" and "3 requests were compensated" state the same fact.
 void mergeFailures(std::vector<Episode>& effects)
 {
     for (auto& failed : effects) {
@@ -38,7 +40,8 @@ void mergeFailures(std::vector<Episode>& effects)
     std::erase_if(effects, [](const Episode& each) { return each.count == 0; });
 }
 
-/// One of each name, the gravest first. A fault has all costs that met it.
+/// Returns the episode's effects with their repeats merged, the most severe first. For a fault,
+/// they include the impacts that it shares with other faults.
 std::vector<Episode> effectsOf(const Episode& episode)
 {
     std::vector<Episode> effects;
@@ -74,7 +77,7 @@ EpisodeText formatEpisode(const Episode& episode, const trace::RunInfo& about,
                           const render::Vocabulary& vocabulary)
 {
     auto formatter = EpisodeFormatter(episode, about, vocabulary).formatWithCauses();
-    std::string cause; // of the gravest cost that has one
+    std::string cause; // the cause of the most severe impact that has a cause
     std::vector<std::string> reactions;
     for (const auto& effect : effectsOf(episode)) {
         const EpisodeFormatter narrator(effect, about, vocabulary);

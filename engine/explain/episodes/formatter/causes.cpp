@@ -1,4 +1,4 @@
-/// The words of waits and obstacles.
+/// Formats the waits and root causes of a cause chain.
 
 #include "engine/explain/episodes/episode_collector.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
@@ -13,7 +13,8 @@ using analysis::requests::RootCause;
 
 namespace {
 
-/// The first and the last wait say enough. A node that only waits for the next one is left out.
+/// Returns the waits that are worth naming, which are at most the first and the last of the chain.
+/// Leading waits in which a node only waits for the next node are skipped.
 std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::CauseChain& cause)
 {
     using node::MarkKind;
@@ -59,7 +60,7 @@ std::string EpisodeFormatter::causeClause(const analysis::requests::Wait& wait) 
                                          places);
 }
 
-/// All are of one kind.
+/// Returns a clause for root causes that affect links. All of them must have the same kind.
 std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) const
 {
     const auto& first = all.front();
@@ -84,7 +85,8 @@ std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) cons
                isDirected ? formatPattern("from {from} to {to}", places)
                    : hub  ? formatPattern("to and from {hub}", places)
                           : formatPattern("between several nodes")}};
-    // From outside, a frozen peer looks like a cut, and so does a drop in the other direction.
+    // On real nodes the loss is not certain: a paused peer, or a drop in the other direction, looks
+    // the same from outside.
     if (first.kind == RootCause::Kind::Lost && !trace::capabilitiesOf(m_about).seesStart) {
         return formatPattern("messages {where} did not arrive", places);
     }
@@ -97,7 +99,8 @@ std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) cons
 
 std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses) const
 {
-    // By RootCause::Kind: of one node, and of several. Those of links are empty.
+    // The singular and plural patterns, indexed by RootCause::Kind. The kinds that apply to links
+    // have empty entries, and use clauseOfLinks().
     constexpr std::array<std::pair<const char*, const char*>, 13> patterns{
         {{"{who} had gone down", "{who} had gone down"},
          {"{who} was paused", "{who} were paused"},
@@ -136,7 +139,8 @@ std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses)
     return text;
 }
 
-/// The waits, then what was believed of other nodes, then the obstacles.
+/// Formats a cause chain: first the waits, then the nodes' beliefs about other nodes, then the root
+/// causes.
 std::string EpisodeFormatter::causeClause(const analysis::requests::CauseChain& cause) const
 {
     const auto extend = [this](std::string& text, const char* pattern, const std::string& more) {
@@ -191,7 +195,8 @@ std::string EpisodeFormatter::reasonSentence() const
 {
     const auto& all = m_episode.reasons;
     const auto text = all.empty() ? "" : causeClause(all.front().cause);
-    // One request stands for many, which may have met the same faults in other ways.
+    // If the episode covers several requests or causes, the text is only an example. The other
+    // requests may have met the same faults in other ways.
     const bool isExample = all.size() > 1 || m_episode.count > 1;
     return text.empty() ? text
                         : formatPattern(isExample ? "For example, {text}." : "The cause: {text}.",

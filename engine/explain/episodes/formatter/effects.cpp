@@ -1,4 +1,4 @@
-/// The words of what a cluster did, and of what its clients noticed.
+/// Formats the reactions of a cluster, and the impact on its clients.
 
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/explain/episodes/card_episode_tracker.h"
@@ -28,7 +28,8 @@ EpisodeText EpisodeFormatter::formatStart() const
                                                       : "{amount} nodes start")};
 }
 
-/// The sentence with the evidence; empty if there is none, or if the title has it.
+/// Returns the sentence that describes the episode's trigger. It is empty if the trigger is
+/// unknown, or if the title already states it.
 std::string EpisodeFormatter::triggerText() const
 {
     using Why = Trigger::Kind;
@@ -95,7 +96,8 @@ EpisodeText EpisodeFormatter::formatElection(bool isNested) const
         text.title = formatPattern(episode.count > 1 ? "{node} stepped down {count} times"
                                                      : "{node} stepped down");
     } else if (is(EpisodeType::Unwon)) {
-        // Only a source that sees timers sees a repeated pre-vote.
+        // Give the number of campaigns only if the source records timers. Other sources miss a
+        // repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
         text.title = formatPattern(
@@ -124,7 +126,7 @@ EpisodeText EpisodeFormatter::formatOutage() const
 {
     using Why = Trigger::Kind;
     const auto& episode = m_episode;
-    const bool hasAnswers = episode.amount > 0; // refusals
+    const bool hasAnswers = episode.amount > 0; // `amount` counts the error responses
     const auto* pattern = episode.count > 1 ? "Outage of {time} in total, in {count} intervals"
         : episode.open                      ? "Outage of {time} so far"
                                             : "Outage of {time}";
@@ -192,7 +194,7 @@ EpisodeText EpisodeFormatter::formatReplica(bool isNested) const
     const auto& episode = m_episode;
     const auto amount = episode.amount;
     const auto entries = formatPattern(language::plural(amount, "1 entry", "{amount} entries"));
-    // Of several nodes, the number is that of the one that lacked most.
+    // If the episode merges several nodes, the amount is the largest lag among them.
     const Placeholders places{
         {"entries",
          episode.isAggregate ? formatPattern("up to {entries}", {{"entries", entries}}) : entries}};
@@ -216,7 +218,8 @@ EpisodeText EpisodeFormatter::formatReplica(bool isNested) const
                 {},
                 Tone::Busy};
     }
-    // States are sampled, so the time is a bound. Folded ones have only their whole span.
+    // States are sampled, so the duration is an upper bound. Repeated catch-ups of one node get no
+    // duration, because only their combined span is known.
     const bool isTimed = isNested && hasDuration() && episode.count <= episode.nodes.size()
         && episode.to - episode.from >= episode.timeResolution;
     return {formatPattern(

@@ -23,7 +23,7 @@ std::string shortened(std::string_view text)
     return std::string(shown) + (shown.size() < text.size() ? "…" : "");
 }
 
-/// Chinese has a space between its own characters and Latin letters or digits.
+/// Appends `more`, and inserts a space where a Chinese character meets a Latin letter or a digit.
 void appendSpaced(std::string& text, std::string_view more)
 {
     const auto isHanLead = [](char byte) {
@@ -236,7 +236,8 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
     const auto has = [&](EpisodeType type) {
         return std::ranges::count(parent.consequences, type, &Episode::type) > 0;
     };
-    // Nobody is served before the first leader.
+    // The start episode lists no impact, because it is normal that no client is served before the
+    // first leader is elected.
     if (parent.kind == EpisodeKind::Start
         || (is(EpisodeType::Backlog) && !m_episode.open && has(EpisodeType::Slow))) {
         return {};
@@ -244,7 +245,8 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
     auto text = formatWithoutCauses(true);
     auto lines = std::move(text.lines);
     const bool hasFailed = failuresIn(m_episode.impact) > 0 && !is(EpisodeType::Outage);
-    // The first answer's reason need not be that of most, and their cause follows.
+    // Drop the reason from the first response, because it need not be typical of the others. The
+    // cause of the failures is stated afterwards.
     if (hasFailed && m_episode.count > 1 && m_episode.follows
         && !m_about.card.pictures.waits.empty()) {
         lines.clear();
@@ -263,7 +265,8 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
                                  : "{sentence} The requests took up to {time}.",
             {{"sentence", lines.front()}, {"time", formatDuration(m_episode.impact.latency)}});
     }
-    // The title of its fault is cause enough for what the cluster did about it.
+    // A reaction of the cluster usually needs no sentence about its cause, because the title of the
+    // parent fault already states that cause.
     const auto why = m_episode.trigger.kind;
     const bool isWin = m_episode.is(EpisodeType::Elected, EpisodeType::Failover);
     const bool isJoint =
@@ -311,7 +314,8 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog,
             narrator.formatPattern(isSure ? "There is no leader." : "No leader is known."));
     }
     tell(present.leaders, "{node} leads.", "{node} lead.");
-    if (!trace::capabilitiesOf(about).readsLines) { // a log may just have ended
+    if (!trace::capabilitiesOf(about).readsLines) {
+        // In a log, a node can look like a stale leader only because its log ends early.
         tell(present.staleLeaders, "{node} still believes that it leads.",
              "{node} still believe that they lead.");
     }

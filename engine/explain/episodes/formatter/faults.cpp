@@ -1,4 +1,5 @@
-/// The words of faults and recoveries. Only the act of a person or a line is told with "You".
+/// Formats faults and recoveries. A title says "You" only for an act of the user or of a scenario
+/// line.
 
 #include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/episode_collector.h"
@@ -230,7 +231,8 @@ EpisodeText EpisodeFormatter::formatRecovery() const
         : degradation != nullptr && (!is(EpisodeType::Rule) || m_episode.amount == 1)
         ? degradation->recovery
         : "{amount} message rules end";
-    // A log can show a start without the end before it.
+    // For logs, say "restarted" instead of "is back", because a log can show a start without the
+    // crash or shutdown before it.
     const bool isBoot = is(EpisodeType::Restart) && trace::capabilitiesOf(m_about).readsLines;
     EpisodeText episodeText{
         formatPattern(isBoot ? "{node} restarted" : pattern), {}, describe::Tone::Good};

@@ -1,4 +1,4 @@
-/// The words of the episodes that an import has found in logs.
+/// Formats the episodes that an import has found in logs.
 
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/trace/capabilities.h"
@@ -47,7 +47,7 @@ std::string EpisodeFormatter::loggedTitle() const
 std::string EpisodeFormatter::loggedReason() const
 {
     const auto& logged = *m_episode.logged;
-    // By LoggedReason.
+    // The patterns are indexed by LoggedReason.
     constexpr std::array<std::string_view, 18> patterns{
         "Lightcone recognised no reason.",
         "{witness} had just started, and did not know of a leader.",
@@ -80,7 +80,7 @@ std::string EpisodeFormatter::loggedReason() const
                          {{"who", who}, {"witness", m_about.nameOf(logged.witness)}});
 }
 
-/// Votes, refusals and durations.
+/// Appends the lines about an election's campaigns, votes, refused votes and duration.
 void EpisodeFormatter::addLoggedMetrics(std::vector<std::string>& lines) const
 {
     const auto& logged = *m_episode.logged;

@@ -23,14 +23,16 @@ std::string_view labelOfStall(const analysis::stalls::Stall& stall, const trace:
                                                                : "no response";
 }
 
-/// Where stalls overlap, one of the whole cluster is shown, or else the one with more requests.
+/// Returns the stalls as spans that do not overlap. Where stalls overlap, a stall of the whole
+/// cluster wins, and otherwise the stall with more requests.
 std::vector<render::LabelledSpan> spansOfStalls(const EpisodeLog& episodeLog,
                                                 const trace::RunInfo& about,
                                                 const render::Vocabulary& vocabulary)
 {
     std::vector<const analysis::stalls::Stall*> ranked;
     for (const auto& stall : episodeLog.stalls) {
-        // Nodes wait for a first leader or for a lock in healthy runs too.
+        // A wait without a root cause or an outage is routine: nodes also wait for a first leader
+        // or for a lock in healthy runs.
         const auto outage =
             std::ranges::lower_bound(episodeLog.outages, stall.from, {}, &Outage::to);
         const bool isRoutine = stall.kind == analysis::stalls::StallKind::Wait

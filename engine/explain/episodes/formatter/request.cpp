@@ -1,4 +1,4 @@
-/// The words of one request's story.
+/// Formats the explanation of one request.
 
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/analysis/requests/requests.h"
@@ -45,7 +45,8 @@ public:
                          remarks()};
         if (m_explanation.wentWrong()) {
             const auto why = clause(m_explanation.failure);
-            // Why its client asked that node, and did not wait longer, is not known.
+            // For a timeout, say "Meanwhile" instead of naming a cause. The trace does not show why
+            // the client chose that node, or why it did not wait longer.
             const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
             text.failure = {{},
                             formatPattern(why.empty()      ? "The cause is not known."
@@ -97,13 +98,13 @@ private:
         return cause ? m_formatter.causeClause(*cause) : "";
     }
 
-    /// Chinese has no blank between its sentences.
+    /// Appends a sentence. Chinese puts no space between sentences.
     static void append(std::string& text, const std::string& sentence)
     {
         text += (text.empty() || text.ends_with("。") ? "" : " ") + sentence;
     }
 
-    /// The names of nodes keep their small letters.
+    /// Capitalises the first letter, unless the text begins with a name such as "n1".
     [[nodiscard]] std::string capitalised(std::string text) const
     {
         const auto begins = [&](const std::string& name) { return text.starts_with(name + " "); };
@@ -199,8 +200,8 @@ private:
         part.links.push_back({dated(what, event), event});
     }
 
-    /// The rule says why the node did not go on trying. Without another cause, the rule is the
-    /// cause.
+    /// Adds a link to the protocol rule by which the node refused the request. If no other cause is
+    /// known, the text presents that rule as the cause.
     void addRefusal(RequestText::Paragraph& part, bool isOnlyCause) const
     {
         const auto step = m_explanation.refusal;
@@ -294,7 +295,7 @@ private:
         }
     }
 
-    /// What is known of a leg that has no cause.
+    /// Returns a clause for a path segment that has no known cause.
     [[nodiscard]] std::string plain(const analysis::requests::PathSegment& segment) const
     {
         const auto asked = isClient(segment.node) ? m_trace[m_request.begin].peer : segment.node;
@@ -347,7 +348,8 @@ private:
                             : formatPattern("{what}, but {why}", {{"what", over}, {"why", rest}});
     }
 
-    /// A node is not named again if the sentence has begun with it.
+    /// Appends the number of attempts, and whether the node gave up. Uses "it" if the text already
+    /// begins with the node's name.
     void appendTries(std::string& text, const SegmentGroup& group) const
     {
         const auto add = [&](NodeId node, const char* unnamed, const char* named) {
@@ -366,7 +368,8 @@ private:
         }
     }
 
-    /// A long cause is told once.
+    /// Returns the clause for the group's cause. If an earlier paragraph has already stated the
+    /// same long cause, only the waits are repeated.
     [[nodiscard]] std::string newPartOf(const SegmentGroup& group) const
     {
         const auto& cause = group.main.cause;

@@ -1,4 +1,4 @@
-/// The words of what real clusters report.
+/// Formats the symptoms that real clusters report.
 
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/trace/capabilities.h"
@@ -20,7 +20,8 @@ const char* patternOfLevel(Symptom::Level level)
 
 } // namespace
 
-/// All have one name. The lost connections of a node are one sentence, and each is told once.
+/// Returns at most `maximum` texts for symptoms that all have the same name. The lost connections
+/// of a node share one text, and each connection is mentioned only once.
 std::vector<std::string> EpisodeFormatter::textsOf(std::vector<Symptom> all,
                                                    std::size_t maximum) const
 {
@@ -83,7 +84,8 @@ EpisodeText EpisodeFormatter::formatSymptoms() const
     return episodeText;
 }
 
-/// Leaves out what the other sentences on the present say.
+/// Returns the status lines for the active symptoms. Omits a symptom that another status line
+/// already covers, such as an unreachable node that is listed as down.
 std::vector<std::string> EpisodeFormatter::activeSymptomLines(const ClusterStatus& present) const
 {
     auto rest = present.symptoms;

@@ -8,7 +8,8 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-/// Gives a path the causes that episodes find in a run without marks.
+/// For a run without marks, adds the causes that the RequestTracker infers from roles and links to
+/// the path and the failure.
 void addUnmarkedCauses(RequestExplanation& story, analysis::requests::CriticalPath& path,
                        const RequestTracker& service, const trace::Trace& trace)
 {
@@ -32,7 +33,8 @@ void addUnmarkedCauses(RequestExplanation& story, analysis::requests::CriticalPa
     }
 }
 
-/// How often the node asked, and how its wait ended.
+/// Sets how often the waiting node sent its message, and whether the wait ended with a retry or
+/// with giving up.
 void addTries(SegmentGroup& group, Instant reportedUntil,
               const analysis::requests::RequestActivity& involved, const trace::Trace& trace)
 {
@@ -71,7 +73,7 @@ void addTries(SegmentGroup& group, Instant reportedUntil,
     }
 }
 
-/// The steps that were in a processor's queue when the stay began.
+/// Returns the steps that were in the CPU's queue when the request's wait began.
 std::vector<EventId> stepsAhead(const RequestQueueWait& stay, const trace::Trace& trace,
                                 EventId last)
 {
@@ -93,12 +95,12 @@ std::vector<EventId> stepsAhead(const RequestQueueWait& stay, const trace::Trace
     return steps;
 }
 
-/// The Send events of messages that were in this queue when the stay began.
+/// Returns the Send events of the messages that were in the queue when the request's wait began.
 std::vector<EventId> messagesAhead(const RequestQueueWait& stay, const trace::Trace& trace,
                                    EventId last)
 {
     std::vector<EventId> ahead;
-    EventId leaving; // the Send of the one whose bytes were leaving then
+    EventId leaving; // the Send of the message that was being transmitted at that time
     for (EventId id(trace::eventAt(trace, stay.from).value + 1); id <= last; ++id.value) {
         const auto& event = trace[id];
         if (event.kind != trace::Kind::Deliver || event.peer != stay.node || event.node == stay.node
@@ -196,7 +198,8 @@ void countAlike(RequestExplanation& story, const analysis::requests::RequestAnal
     const auto endOf = [&](const analysis::requests::Request& request) {
         const auto harm = facts.impactOf(request, {});
         const auto& why = harm.failure;
-        // Answers that differ only in the number of a saga or a transaction are alike.
+        // Ignore digits, so that responses count as alike if they differ only in the number of a
+        // saga or a transaction.
         auto reason = request.outcome == analysis::requests::Outcome::Failed
             ? render::labelOf(facts.trace(), request.end, vocabulary).text
             : "";
@@ -218,8 +221,9 @@ void countAlike(RequestExplanation& story, const analysis::requests::RequestAnal
     }
 }
 
-/// While the node that will answer holds a request, its client's further tries mostly lead to
-/// nothing. Their arrows would hide what matters.
+/// Marks the client's redundant retries in the diagram, and removes the responses to them. While
+/// the eventual responder is working on the request, further attempts mostly have no effect, and
+/// their arrows would hide the important messages.
 void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation& story,
                        const trace::Trace& trace)
 {
@@ -244,7 +248,7 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
             holds = event.node == holder ? !isClient(event.peer) : holds;
         }
     }
-    // A try that the story blames is no idle one.
+    // Keep an attempt that the explanation names as part of a cause.
     for (const auto& group : story.segmentGroups) {
         if (const auto& cause = group.main.cause; cause && !cause->waits.empty()) {
             idle.erase(cause->waits.front().step);
@@ -256,8 +260,8 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
     });
 }
 
-/// The path of a request consists of intervals, so it lacks the messages that took no time, as in a
-/// scripted run. Adds those that led to the response.
+/// Adds the messages that led to the response but took no time, as in a scripted run. The path of a
+/// request consists of intervals, so it lacks these messages.
 void addInstantHops(render::SequenceEvents& diagram, const RequestExplanation& story,
                     const trace::Trace& trace)
 {
@@ -277,7 +281,8 @@ void addInstantHops(render::SequenceEvents& diagram, const RequestExplanation& s
     events.erase(std::unique(events.begin(), events.end()), events.end());
 }
 
-/// Its messages, and the changes of the network, the disks and the clocks that its story names.
+/// Returns the events for the request's diagram: its messages, and the changes of the network,
+/// disks and clocks that its explanation names.
 render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
                                               const analysis::requests::RequestAnalysis& facts)
 {
@@ -373,7 +378,8 @@ RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis& f
                                    analysis::requests::OutageDetector::minOutageThreshold));
     }
     for (auto each = story.segmentGroups.begin(); each != story.segmentGroups.end(); ++each) {
-        // A routine tells no time-out, so the wait before it does.
+        // The text of a routine group never says that a node gave up, so the preceding group
+        // reports that.
         const bool routineFollows =
             each + 1 != story.segmentGroups.end() && each[1].kind == SegmentGroup::Kind::Routine;
         addTries(*each, each[routineFollows ? 1 : 0].to, involved, trace);

@@ -1,4 +1,4 @@
-/// Finds the request that a click or a name means.
+/// Finds the request that the user has selected by a click or by name.
 
 #include "engine/explain/episodes/episode_finder.h"
 #include "engine/explain/episodes/request/explanation_builder.h"
@@ -22,7 +22,8 @@ auto rankOfRequest(const analysis::requests::RequestAnalysis& facts,
             || (!request.isOpen() && request.outcome != analysis::requests::Outcome::Succeeded));
     const auto& cause = hasFailed ? harm.failure : harm.delay;
     const bool endsThere = !request.isOpen() && request.ended <= pick.to;
-    // One that only waited in line shows little of a fault.
+    // Ignore the time in the client queue, because a request that only waited there shows little
+    // about a fault.
     const auto line = pick.prefersFailed ? request.begun - request.submittedAt : Duration::zero();
     return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed,
                       endsThere && (hasFailed || !pick.prefersFailed), request.latency(now) - line);

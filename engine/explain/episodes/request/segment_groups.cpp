@@ -40,7 +40,7 @@ bool hasCardText(const PathSegment& segment)
     return segment.cause && !segment.cause->waits.empty() && segment.cause->waits.back().row != 0;
 }
 
-/// Passages with the same topic would get much the same sentence.
+/// Returns a key that is equal for groups that would get nearly the same sentence.
 auto topicOfGroup(const SegmentGroup& group)
 {
     const auto& segment = group.main;
@@ -49,7 +49,8 @@ auto topicOfGroup(const SegmentGroup& group)
     const bool hasRow = (isWaiting || group.kind == SegmentGroup::Kind::Hindered) && segment.cause
         && !segment.cause->waits.empty();
     const auto* wait = hasRow ? &segment.cause->waits.back() : nullptr;
-    // The queues of two nodes are two waits.
+    // Include the node in the key, because waits in the queues of two different nodes are separate
+    // topics.
     const bool isOfNode = wait != nullptr && !segment.cause->beliefs.empty();
     return std::tuple(group.kind, isOfNode ? wait->node : NodeId{},
                       !isRoutine && segment.kind == PathSegment::Kind::ClientQueue,
@@ -62,7 +63,8 @@ auto topicOfGroup(const SegmentGroup& group)
 
 SegmentGroup groupOfSegment(const PathSegment& segment)
 {
-    // The messages that undo a saga have the cause of its failure, but nothing holds them up.
+    // A root cause does not always hinder a message. For example, the compensating messages of a
+    // saga carry the cause of its failure, but nothing delays them.
     const bool isHindered = hasRootCauses(segment.cause)
         && ((!isInTransit(segment) && !isInQueue(segment)) || segment.isOfFailedTry
             || std::ranges::any_of(segment.cause->rootCauses, &RootCause::onlyDelays));
@@ -82,8 +84,8 @@ void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
 {
     if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beliefs.empty()
         && std::ranges::count(segment.cause->rootCauses, segment.node, &RootCause::node) == 0) {
-        segment.cause =
-            nullptr; // What is wrong with other nodes fills its queue, and slows no work.
+        // Faults of other nodes can fill this node's queue, but they do not slow down its work.
+        segment.cause = nullptr;
     }
     const auto over = aftermathBeginOf(segment, conditions);
     auto rest = segment;
@@ -111,7 +113,8 @@ void absorbGroup(SegmentGroup& into, const SegmentGroup& other)
     into.to = std::max(into.to, other.to);
 }
 
-/// A client that goes from node to node meets the same faults in many ways.
+/// Returns true if the two groups can share a sentence. That includes the attempts of a client that
+/// tries one node after another, and meets the same faults in different ways.
 bool continuesGroup(const SegmentGroup& before, const SegmentGroup& next)
 {
     const auto isOfClient = [](const SegmentGroup& each) {
@@ -130,7 +133,8 @@ bool continuesGroup(const SegmentGroup& before, const SegmentGroup& next)
 
 void joinEqualGroups(std::vector<SegmentGroup>& all)
 {
-    // The card's words say most, and a wait says more than the pause after it.
+    // To represent a group, prefer a segment for which the card has a text. Also prefer a wait to
+    // the client's back-off after it.
     const auto rankOf = [](const PathSegment& segment) {
         return std::tuple(hasCardText(segment), segment.cause ? segment.cause->faults.size() : 0,
                           isPauseOfClient(segment) ? segment.length() / 4 : segment.length());
@@ -152,8 +156,8 @@ void joinEqualGroups(std::vector<SegmentGroup>& all)
     all = std::move(joined);
 }
 
-/// What is too short to matter goes into its neighbour. So does a client's pause while the same
-/// wait goes on. The routine at both ends stays.
+/// Merges each group that is shorter than `minimum` into the preceding group. Also merges a
+/// client's back-off if the same wait continues after it. The first and the last group are kept.
 void dropShortGroups(std::vector<SegmentGroup>& all, Duration minimum)
 {
     for (auto& each : all) {
@@ -191,7 +195,8 @@ void dropShortGroups(std::vector<SegmentGroup>& all, Duration minimum)
     });
 }
 
-/// Joins the two neighbours that lose least by it. Those with the same faults lose little.
+/// Merges the two adjacent groups for which the merge hides the least time. Groups with the same
+/// faults are preferred.
 void joinClosestGroups(std::vector<SegmentGroup>& all)
 {
     const auto lossAt = [&](std::size_t i) {
@@ -211,7 +216,8 @@ void joinClosestGroups(std::vector<SegmentGroup>& all)
     joinEqualGroups(all);
 }
 
-/// A real node that is waited for may be silent to its observer too. Nobody knows why.
+/// If the group waits for a real node that was also silent to the observer, adds that silence as a
+/// fault. The reason for the silence is unknown.
 void addSilences(SegmentGroup& group, const analysis::requests::FaultConditions& conditions)
 {
     const auto& segment = group.main;
@@ -226,7 +232,9 @@ void addSilences(SegmentGroup& group, const analysis::requests::FaultConditions&
     }
 }
 
-/// What was too short for a passage of its own is no routine if it adds up, or if nothing travels.
+/// Corrects the routine groups that contain short waits. If the waits add up to much time, the
+/// group becomes a wait or joins a neighbour with the same faults. A group in which no message
+/// travels also joins its neighbour.
 void reviseRoutines(std::vector<SegmentGroup>& all, std::span<const PathSegment> segments,
                     Duration longestRoutine)
 {
@@ -283,12 +291,13 @@ void addRoute(SegmentGroup& group, std::span<const PathSegment> segments)
     }
 }
 
-/// The longest wait in a queue, or else a queue that had no room.
+/// Sets the group's queue to its longest queue wait, or else to a queue that dropped the request
+/// because of overload.
 void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
 {
     auto& queue = group.queue;
     for (const auto& segment : segments) {
-        // A moment in a queue is beside the point of a passage that tells another wait.
+        // Ignore a brief queue wait if the group's sentence is about another kind of wait.
         const bool isReported = isInQueue(group.main)
             || (hasRootCauses(segment.cause)
                 && std::ranges::any_of(segment.cause->rootCauses, &RootCause::onlyDelays));
@@ -348,7 +357,8 @@ std::vector<SegmentGroup> groupSegments(std::span<const PathSegment> segments,
         return all;
     }
     joinEqualGroups(all);
-    // Many short tries are no routine, so the limit also follows the longest part.
+    // The threshold also depends on the longest group. Otherwise a path of many short attempts
+    // would count entirely as routine.
     const auto longest = std::ranges::max_element(all, {}, &SegmentGroup::length)->length();
     dropShortGroups(all, std::min((all.back().to - all.front().from) / 40, longest / 8));
     reviseRoutines(all, segments, longestRoutine);

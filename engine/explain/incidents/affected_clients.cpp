@@ -9,7 +9,7 @@
 namespace lightcone::explain::incidents {
 namespace {
 
-/// Returns the keys of the requests, or nothing if one of them has no single key of its own.
+/// Returns the keys of the requests, or an empty set if any request has no `key` field.
 std::set<std::string> keysOfRequests(std::span<const analysis::requests::Request* const> requests,
                                      const trace::Trace& trace)
 {
@@ -44,7 +44,8 @@ AffectedClients affectedClientsOf(const Incident& incident, const HarmedRequests
         && std::ranges::all_of(harmed.errors, isWrite)) {
         return {Kind::Writes};
     }
-    // The requests that succeeded, of those that were submitted among the harmed ones.
+    // Collect the successful requests that were submitted between the first and the last harmed
+    // request.
     const auto [first, last] = std::ranges::minmax(worst, {}, &Request::number);
     std::vector<const Request*> served;
     for (auto number = first->number; number < last->number; ++number) {
@@ -70,7 +71,8 @@ AffectedClients affectedClientsOf(const Incident& incident, const HarmedRequests
     std::ranges::copy(harmed.slow, std::back_inserter(all));
     const auto keys = keysOfRequests(all, facts.trace());
     const auto spared = keysOfRequests(served, facts.trace());
-    // Keys that occur only once are disjoint by chance.
+    // Require that some key repeats. If each key occurs only once, the two sets are disjoint by
+    // chance.
     const bool isByKey = !keys.empty() && !spared.empty() && keys.size() < all.size()
         && std::ranges::none_of(keys, [&](const auto& key) { return spared.contains(key); });
     return isByKey ? AffectedClients{Kind::Keys, {}, {keys.begin(), keys.end()}}

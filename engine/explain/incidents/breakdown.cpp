@@ -22,7 +22,7 @@ public:
     void add(CauseShare part, const Request& request, std::int64_t rank)
     {
         const auto key = std::exchange(part.bottleneck.key, {});
-        // Users' programs can give another reason in each response.
+        // Limit the groups, because a user's program can give a different reason in each response.
         constexpr std::size_t maxGroups = 64;
         if (m_groups.size() >= maxGroups) {
             part.response.clear();
@@ -40,7 +40,8 @@ public:
         }
     }
 
-    /// A key that accounts for most of a node's locks gets a share of its own.
+    /// Returns the shares, the largest first. A key that accounts for more than half of a node's
+    /// lock waits gets a separate share.
     [[nodiscard]] std::vector<CauseShare> shares() const
     {
         std::vector<CauseShare> all;
@@ -68,7 +69,7 @@ private:
     struct Sum
     {
         CauseShare share{};
-        std::vector<std::int64_t> ranks{}; ///< of share.examples
+        std::vector<std::int64_t> ranks{}; ///< the ranks of share.examples
 
         void add(const CauseShare& part, const Request& request, std::int64_t rank)
         {
@@ -81,7 +82,7 @@ private:
             }
             const auto place =
                 std::ranges::upper_bound(ranks, rank, std::greater()) - ranks.begin();
-            // A request has no name until a client begins it.
+            // A request that is still queued has no name yet, so it cannot be an example.
             if (request.begin && std::cmp_less(place, CauseShare::maxExamples)
                 && std::ranges::count(share.examples, request.number, &Request::number) == 0) {
                 ranks.insert(ranks.begin() + place, rank);
@@ -100,8 +101,8 @@ private:
     std::vector<Group> m_groups;
 };
 
-/// Returns, for each request, the time that slow requests were queued for the client that it
-/// occupied. At each instant, the busy clients share the queue equally.
+/// Returns, for each request, its share of the time that slow requests waited for a free client. At
+/// each instant, the queueing is divided equally among the requests that occupy a client.
 std::vector<double> queueingBehind(const RequestList& all, Duration slowAfter, Instant now)
 {
     struct Change
@@ -140,7 +141,8 @@ std::vector<double> queueingBehind(const RequestList& all, Duration slowAfter, I
     return times;
 }
 
-/// If the clients were only busy with ordinary messages and syncs, there were too few clients.
+/// Returns true if the bottleneck can be blamed for the queue of requests behind it. If the clients
+/// only waited for ordinary messages, syncs and work, the cause is that there were too few clients.
 bool explainsQueueing(const Bottleneck& bottleneck)
 {
     return bottleneck.kind != Bottleneck::Kind::Network && bottleneck.kind != Bottleneck::Kind::Disk
@@ -194,7 +196,9 @@ void addWaitShares(Breakdown& breakdown, const analysis::requests::RequestAnalys
     breakdown.waits = sums.shares();
 }
 
-/// Finds the number of clients for which that number times their shortest wait is largest.
+/// Returns the clients that were blocked while others were not, if they account for most of the
+/// waiting. Picks the group that maximises its size times its shortest wait, not counting the
+/// outage.
 std::optional<BlockedClients> blockedClientsOf(const RequestList& all, const Breakdown& breakdown,
                                                const ImpactRange& range, Duration outage,
                                                Instant now)

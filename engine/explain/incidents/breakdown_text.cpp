@@ -1,4 +1,4 @@
-/// The texts of the causes of waits and failures.
+/// Formats the causes of waits and failures.
 
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
@@ -11,7 +11,8 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-/// Returns nullptr unless the root causes are the two directions of one link.
+/// Returns the pattern for two root causes that are the two directions of one link, or nullptr for
+/// any other root causes.
 const char* patternOfWholeLink(const std::vector<analysis::requests::RootCause>& all)
 {
     using Kind = analysis::requests::RootCause::Kind;
@@ -43,7 +44,8 @@ std::string bottleneckClause(const analysis::requests::Bottleneck& bottleneck,
         }
         return formatter.causeClause(*bottleneck.cause);
     case Kind::Wait: {
-        // The number of a transaction or saga is that of the first request.
+        // If the text has the number of a transaction or saga, it describes only the first request,
+        // so present it as an example.
         auto anonymous = *bottleneck.cause;
         anonymous.waits.front().subject = anonymous.waits.front().other = 0;
         const auto text = formatter.causeClause(*bottleneck.cause);
@@ -131,8 +133,8 @@ std::vector<CauseListText> textOf(const Breakdown& breakdown, const trace::RunIn
             vocabulary.translate(areWaits ? "Why requests waited" : "Why requests failed")};
         for (const auto& each : *shares) {
             const auto share = static_cast<double>(each.amount) / total;
-            // Every request spends some time in flight, which explains nothing beside another
-            // cause.
+            // Every request spends some time in flight, so list the network only if it is the
+            // largest share.
             const bool isOrdinary =
                 areWaits && each.bottleneck.kind == analysis::requests::Bottleneck::Kind::Network;
             if (list.rows.empty()

@@ -12,7 +12,8 @@ using SuspectIndices = std::vector<std::size_t>;
 
 bool isWorseThan(const Impact& impact, const Impact& faultFree, ImpactMetric column)
 {
-    if (column == ImpactMetric::Slow) { // a slow request may end after the range
+    if (column == ImpactMetric::Slow) {
+        // Also count the waiting requests, because a slow request may end after the range.
         return impact.slow + impact.waiting > faultFree.slow + faultFree.waiting;
     }
     return column == ImpactMetric::Successes ? impact.valueOf(column) < faultFree.valueOf(column)
@@ -27,12 +28,14 @@ bool isVisiblyWorseThan(const Impact& impact, const Impact& other, ImpactMetric 
             || trace::durationText(impact.tally.outage) != trace::durationText(other.tally.outage));
 }
 
-/// Returns the metrics that are worse than without the faults, that of the headline first.
+/// Returns the metrics that are worse than in the rerun without faults. The metric of the
+/// incident's headline comes first.
 std::vector<ImpactMetric> worseMetricsIn(const Incident& incident, SeedRows rows)
 {
     std::vector<ImpactMetric> metrics;
     std::ranges::copy_if(allImpactMetrics, std::back_inserter(metrics), [&](ImpactMetric each) {
-        // Under an open load, each missing success is an error or a wait.
+        // Successes count only under a closed-loop load. Under an open-loop load, each missing
+        // success already shows as an error or a wait.
         return (each == ImpactMetric::Successes ? incident.hasClosedLoad
                                                 : rows.front().valueOf(each) > 0)
             && isWorseThan(rows.front(), rows.back(), each);
@@ -64,8 +67,9 @@ SuspectIndices suspectsOtherThan(const SuspectIndices& some, const CostTable& ta
     return others;
 }
 
-/// Returns the number of seeds in which the metric is worse than without faults, although these
-/// suspects are omitted. A row or a control must omit exactly these.
+/// Returns the number of seeds in which the rerun without the `omitted` suspects is still worse
+/// than the rerun without any fault. The table must have a row or a control that omits exactly
+/// these suspects.
 std::size_t seedsWorseWithout(const SuspectIndices& omitted, const CostTable& table,
                               ImpactMetric column)
 {
@@ -80,8 +84,8 @@ std::size_t seedsWorseWithout(const SuspectIndices& omitted, const CostTable& ta
     return count;
 }
 
-/// Returns the partners of the needed faults, which may be none. Returns nullopt if the seeds do
-/// not agree on them.
+/// Returns the partner faults, one of which the needed faults require to do harm. The list is empty
+/// if the needed faults suffice alone. Returns nullopt if the seeds disagree.
 std::optional<SuspectIndices> partnersOf(const SuspectIndices& needed, const CostTable& table,
                                          ImpactMetric column)
 {
@@ -99,14 +103,15 @@ std::optional<SuspectIndices> partnersOf(const SuspectIndices& needed, const Cos
     if (worseAlone == table.seeds.size()) {
         return SuspectIndices();
     }
-    // With two other faults, the row without one has the needed faults and the other one.
+    // The needed faults may be harmless alone. If there are exactly two other faults, the row that
+    // omits one of them tests the needed faults together with the other.
     return worseAlone == 0 && others.size() == 2 && std::ranges::all_of(others, staysWorse)
         ? std::optional(others)
         : std::nullopt;
 }
 
-/// Returns the faults that the conclusion does not name yet, although they add to its metric in
-/// every seed.
+/// Returns the faults that make the conclusion's metric worse in every seed, but that the
+/// conclusion does not name yet.
 SuspectIndices aggravatingFaultsOf(const CostConclusion& conclusion, const CostTable& table)
 {
     SuspectIndices found;
@@ -175,7 +180,8 @@ CostConclusion conclusionOf(const Incident& incident, const CostTable& table)
     if (incident.suspects.size() > maxSuspectRows) {
         return {Kind::Together, metrics.front(), {}, {}, others.size()};
     }
-    // A conclusion about a lesser metric would be read as one about the worst.
+    // Draw a conclusion only for the worst metric. Readers would take a conclusion about a lesser
+    // metric to be about the worst.
     auto needed = neededIn(own, table, metrics.front());
     if (auto partners = partnersOf(needed, table, metrics.front())) {
         CostConclusion conclusion{Kind::Needed, metrics.front(), std::move(needed),

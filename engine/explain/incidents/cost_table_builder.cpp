@@ -84,7 +84,8 @@ void CostTableBuilder::step(const Progress& progress)
 CostTable costTableOf(const session::RunPrefix& run, const Incident& incident,
                       const Progress& progress, const std::function<void(const CostTable&)>& grown)
 {
-    // A recording is first repeated as a whole.
+    // A run that cannot be resumed from its states must first be replayed in full, so check its
+    // length against the budget.
     if (!session::ResumableRun::fromStates(run.recording.states.get())
         && run.last().value > maxRerunEvents) {
         return {CostTable::State::TooLong};

@@ -1,4 +1,4 @@
-/// The words of a cost table.
+/// Formats a cost table.
 
 #include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
@@ -50,7 +50,8 @@ const char* patternOfSuspect(const IncidentEvent& line)
     }
 }
 
-/// Returns the name without the node, or nullptr if the name has none.
+/// Returns the suspect's name without its node, such as "the crash", or nullptr if there is no such
+/// short form.
 const char* shortPatternOfSuspect(const IncidentEvent& line)
 {
     using episodes::EpisodeType;
@@ -65,8 +66,8 @@ const char* shortPatternOfSuspect(const IncidentEvent& line)
                                            : nullptr;
 }
 
-/// If `isBrief`, the only fault of its kind is named without its node. Two of one name get their
-/// times, and two of one time their numbers.
+/// Returns a name for each suspect. If `isBrief`, the only fault of its type is named without its
+/// node. Equal names get the fault's time appended, and if they are still equal, the event number.
 std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::RunInfo& about,
                                          const render::Vocabulary& vocabulary, bool isBrief)
 {
@@ -102,7 +103,7 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
     return names;
 }
 
-/// By ImpactMetric: the heading of its column, and its name within a sentence.
+/// The column heading of each metric, and its name within a sentence; indexed by ImpactMetric.
 constexpr std::array<std::pair<const char*, const char*>, allImpactMetrics.size()> columnLabels{
     {{"lost writes", "lost writes"},
      {"outage", "outage"},
@@ -112,7 +113,8 @@ constexpr std::array<std::pair<const char*, const char*>, allImpactMetrics.size(
      {"waiting", "waiting requests"},
      {"successes", "drop in successes"}}};
 
-/// Names the needed faults: "the crash of n1", "the crash of n1 or without the partition".
+/// Names the needed faults, to follow the word "without". For example: "the crash of n1, nor
+/// without the partition".
 std::string neededFaultsText(const CostConclusion& conclusion,
                              const std::vector<std::string>& names,
                              const EpisodeFormatter& narrator)
@@ -131,7 +133,8 @@ std::string neededFaultsText(const CostConclusion& conclusion,
                                   {"other", names[conclusion.partners.back()]}});
 }
 
-/// Returns an empty text for an incident without impact.
+/// Returns the sentence that concludes the table. It may be empty for an incident without impact,
+/// or with a violation.
 std::string conclusionText(const Incident& incident, const CostTable& table,
                            const std::vector<std::string>& names, const EpisodeFormatter& narrator)
 {

@@ -35,7 +35,8 @@ Impact impactOf(const trace::Trace& trace, const analysis::requests::RequestTrac
             ? 1
             : 0;
     }
-    // An older request was slow before the range began, so an incident would have begun with it.
+    // Count the requests that became slow within the range and still wait at its end. An older
+    // request was slow before the range, so it would have started an earlier incident.
     const auto seenAt = [&](const analysis::requests::Request& request) {
         return trace[request.first].at;
     };

@@ -27,7 +27,8 @@ std::string settingOf(const faults::actions::Load& load, std::string_view key,
     return std::string(found != load.settings.end() ? std::string_view(found->value) : otherwise);
 }
 
-/// Nothing for what only the figures or the other lines tell.
+/// Returns the incident's line for a finding, or nullopt if the metrics or other lines already
+/// cover the finding.
 std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo& about,
                                     EventId last)
 {
@@ -60,12 +61,14 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo
     const auto* row = finding.kind == EpisodeKind::OfProtocol
         ? episodes::findEpisodeCard(about, finding.label)
         : nullptr;
-    // A row with `times` is routine as long as no fault leads to it.
+    // An episode whose card row has `times` (a min number of repeats) is routine unless a fault
+    // caused it.
     if (row == nullptr
         || (finding.faults.empty() && !episodes::fieldPathOf(*row, "times").empty())) {
         return std::nullopt;
     }
-    // A state that only the newest event shows may end before a regular sample sees it.
+    // Skip a state that only the extra sample at the latest event has seen. It may end before a
+    // regular sample, and its line would then disappear again.
     if (finding.sample == last && finding.keys.empty() && finding.open) {
         return std::nullopt;
     }
@@ -121,7 +124,8 @@ void markImpliedRecoveries(std::vector<IncidentEvent>& lines)
     }
 }
 
-/// All occurrences of a fault are one suspect.
+/// Adds the incident's faults and load increases as suspects. All occurrences of a repeated fault
+/// form one suspect.
 void addSuspects(Incident& incident, const trace::Trace& trace,
                  const analysis::requests::FaultList& list)
 {
@@ -140,7 +144,8 @@ void addSuspects(Incident& incident, const trace::Trace& trace,
         auto acts = isFault                              ? line.episode.parts
             : line.kind == IncidentEvent::Kind::LoadRise ? std::vector{line.event}
                                                          : std::vector<EventId>();
-        // A repair can leave a condition, such as the skew after a drift, but is not its cause.
+        // Skip the acts that repair a fault. A repair can leave a condition behind, such as the
+        // skew after a clock drift, but it did not cause that condition.
         std::erase_if(acts, [&](EventId id) {
             return trace[id].kind != trace::Kind::Act
                 || (list.findOccurrence(id) == nullptr && !list.endedBy(id).empty())
@@ -163,7 +168,8 @@ void addSuspects(Incident& incident, const trace::Trace& trace,
     }
 }
 
-/// A state of the card has one line for each fault that leads to it, however its repeats fold.
+/// Returns true if `line` repeats an earlier line's state episode with the same fault, and flags
+/// that earlier line. So a state gets one line per fault, however its repeats were merged.
 bool repeatsEarlier(std::vector<IncidentEvent>& lines, const IncidentEvent& line)
 {
     const auto isState = [](const IncidentEvent& each) {
@@ -181,7 +187,8 @@ bool repeatsEarlier(std::vector<IncidentEvent>& lines, const IncidentEvent& line
     return earlier != lines.end();
 }
 
-/// Links that are changed at one instant are one line, and so are the nodes that return at one.
+/// Merges `line` into `before` and returns true, if both change links or both bring nodes back at
+/// the same instant.
 bool joins(IncidentEvent& before, const IncidentEvent& line)
 {
     const auto& episode = line.episode;
@@ -210,7 +217,7 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
         if (load == nullptr) {
             return;
         }
-        // With pauses between its requests, a load has no rate of its own.
+        // A load with a think time between its requests has no default rate.
         const auto text = settingOf(
             *load, "rate", load->stop || !settingOf(*load, "think", "").empty() ? "" : "100/s");
         const auto parsed = text == "max" ? std::numeric_limits<double>::infinity()
@@ -237,7 +244,8 @@ void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestA
     std::set<EventId> changes;
     auto& lines = incident.lines;
     for (const auto& finding : episodeLog.findings) {
-        // What follows a recovery can come after the harm has ended.
+        // Include the consequences of the incident's faults and recoveries even if they come
+        // shortly after the impact has ended, such as a catch-up.
         const bool belongs = isWithin(finding.from)
             || (!isFaultOrRecovery(finding) && changes.contains(finding.follows)
                 && finding.from <= incident.coversUntil + settlingTime && finding.from < next);

@@ -76,7 +76,8 @@ public:
 private:
     void add(Stall stall)
     {
-        // A request that fails for a routine reason can still be slow.
+        // Keep the harmed requests and the slow requests. A request that failed for a routine
+        // reason is not among the harmed ones, but it can still be slow.
         std::erase_if(stall.requests, [&](auto number) {
             return !m_harmed.contains(number)
                 && m_all[number].latency(m_episodeLog.now) <= m_incident.range.slowAfter;
@@ -85,7 +86,8 @@ private:
         auto group = std::ranges::find_if(groups, [&](const IncidentStall& each) {
             return each.stall.kind == StallKind::NoQuorum && each.stall.to == stall.from;
         });
-        // The election after a quorum has returned is part of the recovery.
+        // The election that follows the return of a quorum belongs to the stall for the missing
+        // quorum.
         if (stall.kind == StallKind::NoLeader && group != groups.end()) {
             std::ranges::copy(stall.requests, std::back_inserter(group->stall.requests));
             return;
@@ -103,7 +105,8 @@ private:
         ++group->intervals;
     }
 
-    /// Clients that still try a dead node only feel the cause of another stall for longer.
+    /// Returns true if the stall only prolongs a stall of the whole cluster with the same faults.
+    /// For example, clients still try the crashed leader after a new leader is elected.
     [[nodiscard]] bool isAftermath(const Stall& stall) const
     {
         return stall.kind == StallKind::NoResponse && weightOf(stall.requests).first == 0
@@ -125,7 +128,9 @@ private:
         return weight;
     }
 
-    /// Pending requests are only sampled, and a wait for a free client has no stall of its own.
+    /// Returns true if the stalls explain at least as much harm as they leave unexplained. Pending
+    /// requests do not count as unexplained, because they are only sampled. Neither do requests
+    /// that only waited for a free client, because that wait has no stall.
     [[nodiscard]] bool outweighsUnexplainedHarm() const
     {
         auto rest = m_harmed;
@@ -145,7 +150,8 @@ private:
         return !explained.empty() && weightOf(explained) >= weightOf({rest.begin(), rest.end()});
     }
 
-    /// The states do not show why a running leader has stepped down, but its own waits do.
+    /// Adds the root causes of the former leader's own waits to a stall without a leader. The
+    /// states do not show why a running leader stepped down, but those waits do.
     void addWaitsOfFormerLeaders(Stall& stall) const
     {
         for (const auto& other : m_episodeLog.stalls) {
@@ -199,8 +205,9 @@ private:
                                    });
     }
 
-    /// A repair can take long to show. A reaction of the protocol counts only if it spared the
-    /// requests that came after it.
+    /// Returns true if the line can be what ended the stall. A repair counts even long before the
+    /// end, because its effect can be delayed. A reaction of the protocol counts only if requests
+    /// that were submitted after it no longer stalled.
     [[nodiscard]] bool mayEnd(const IncidentEvent& line, const Stall& stall,
                               Instant lastSubmitted) const
     {

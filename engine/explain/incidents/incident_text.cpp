@@ -1,4 +1,4 @@
-/// The words of an incident.
+/// Formats an incident.
 
 #include "engine/explain/incidents/incident_text.h"
 
@@ -85,8 +85,8 @@ public:
     }
 
 private:
-    /// The events are folded. Violations stay visible, and so do the faults and changes of the load
-    /// if no sentence names a cause.
+    /// Decides which rows are folded away. Violations stay visible. Faults and load changes also
+    /// stay visible if no sentence of the summary names a cause.
     void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd,
                        bool namesCause) const
     {
@@ -103,7 +103,7 @@ private:
         }
     }
 
-    /// Says which requests were harmed, if not all were.
+    /// Returns sentences that say which requests were harmed, if others were spared.
     [[nodiscard]] std::vector<std::string>
     affectedText(std::span<const IncidentText::Row> rows) const
     {
@@ -124,7 +124,8 @@ private:
                               {{"region", affected.region}}));
         }
         for (const auto& group : m_incident.stalls) {
-            // The keys of one blocked transaction matter, but not those of a long series.
+            // List the keys of a single blocked transaction, but not the many keys of a long series
+            // of transactions.
             if (!group.stall.keys.empty() && group.stall.keys.size() <= maxKeys) {
                 sentences.push_back(formatPattern(
                     "Locked keys: {keys}.", {{"keys", m_formatter.joinAsList(group.stall.keys)}}));
@@ -139,7 +140,8 @@ private:
                 sentences.push_back(rows[i].details.back());
             }
         }
-        // Many keys can be disjoint from those of the served requests by chance.
+        // With too many keys to list, make only a general statement. The harmed keys can differ
+        // from the served keys by chance.
         if (sentences.empty() && (affected.kind == Kind::Keys || affected.kind == Kind::Some)) {
             sentences.push_back(formatPattern("Other requests succeeded in time."));
         }
@@ -164,7 +166,7 @@ private:
                              {{"time", episodes::durationText(time, m_about, m_vocabulary)}});
     }
 
-    /// Empty for none.
+    /// Fills the singular or the plural pattern with the number. Returns an empty string for 0.
     [[nodiscard]] std::string counted(std::uint64_t number, const char* one,
                                       const char* several) const
     {
@@ -223,7 +225,8 @@ private:
                      found->length);
     }
 
-    /// Returns the number of one kind of error, with its share before any fault if it had one.
+    /// Returns the sentence for one kind of error. If such errors also occurred before any fault,
+    /// the sentence may add their earlier rate.
     [[nodiscard]] std::string errorText(std::uint64_t OutcomeCounts::*errors) const
     {
         const auto& tally = m_incident.impact.tally;
@@ -269,7 +272,7 @@ private:
                  {"time", episodes::durationText(blocked->wait, m_about, m_vocabulary)}});
     }
 
-    /// A sentence for each kind of impact, the worst first.
+    /// Returns a sentence for each kind of impact, the worst first.
     [[nodiscard]] std::vector<std::string> impactText() const
     {
         using Worst = WorstImpact;
@@ -357,8 +360,8 @@ private:
             || isRollbackLoss(episode)) {
             row.details = std::move(text.lines);
             row.text = withDuration(row.text, episode);
-        } else if (episode.is(EpisodeType::Divergence)) { // samples of states do not know the exact
-                                                          // figures
+        } else if (episode.is(EpisodeType::Divergence)) {
+            // Give no number of entries, because state samples do not show it exactly.
             row.text = narrator.formatPattern(
                 episode.open ? "{node} has entries that the new leader is missing"
                              : "The new leader replaced entries of {node}");
@@ -384,7 +387,8 @@ private:
         return row;
     }
 
-    /// The title of a measured pause or silence has its duration already.
+    /// Appends the fault's duration to its title. The title of a measured pause or silence already
+    /// has the duration.
     [[nodiscard]] std::string withDuration(const std::string& title, const Episode& fault) const
     {
         if (fault.kind != episodes::EpisodeKind::Fault || (fault.to == fault.from && !fault.open)
@@ -393,7 +397,8 @@ private:
                 > 0) {
             return title;
         }
-        // A node that stops at a full disk stays down when the disk has room again.
+        // Speak of a restart instead of a repair, because a node that stopped at a full disk stays
+        // down when the disk has space again.
         const auto* pattern = fault.is(EpisodeType::DiskFull)
             ? (fault.open ? "{what}; not restarted" : "{what}; down for {duration}")
             : (fault.open ? "{what}, not repaired" : "{what}, for {duration}");

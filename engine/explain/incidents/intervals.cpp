@@ -13,7 +13,7 @@ using episodes::EpisodeType;
 IncidentInterval intervalOfFault(const Episode& fault,
                                  const analysis::requests::FaultConditions& conditions, Instant now)
 {
-    // A replaced disk acts until its node has caught up.
+    // The fault of a replaced disk lasts until the node has caught up.
     const bool rejoins = fault.is(EpisodeType::DiskReplaced) && conditions.isActive(fault.id());
     const auto rejoined =
         fault.is(EpisodeType::DiskReplaced) ? conditions.endOf(fault.id()) : Instant::max();
@@ -21,7 +21,8 @@ IncidentInterval intervalOfFault(const Episode& fault,
     return {fault.from, to, fault.id(), to, fault.open || rejoins};
 }
 
-/// Harm begins when it shows. So a request that is under way at a fault does not come before it.
+/// Adds an interval for each slow or failed request. The interval begins when the request becomes
+/// slow or fails, so a request that is in flight at a fault does not start the incident early.
 void addRequests(std::vector<IncidentInterval>& all,
                  const analysis::requests::RequestAnalysis& facts, Instant startedUp, Instant now)
 {
@@ -42,7 +43,8 @@ void addRequests(std::vector<IncidentInterval>& all,
     }
 }
 
-/// Where many transactions abort without any fault, some do in a row.
+/// Returns true if the outage consists only of routine failures. If many transactions abort even
+/// without a fault, several of them will abort in a row by chance.
 bool isRoutine(const analysis::requests::Outage& outage,
                const analysis::requests::RequestAnalysis& facts)
 {
@@ -76,7 +78,8 @@ void join(IncidentInterval& into, const IncidentInterval& later)
 bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
                     const analysis::requests::Request& request)
 {
-    if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
+    if (request.outcome == Outcome::Failed) {
+        // A failure without a root cause is routine, because healthy transactions also conflict.
         return !facts.hasMarks()
             || analysis::requests::hasRootCauses(facts.impactOf(request, {}).failure);
     }
@@ -91,7 +94,7 @@ bool isNoMoreFrequent(std::uint64_t errorsDuring, const analysis::metrics::Outco
     if (errorsBefore == 0 || errorsDuring == 0) {
         return false;
     }
-    // A two-proportion z-test: a rise counts from two standard errors on.
+    // This is a two-proportion z-test. A rise is significant if it is at least two standard errors.
     const auto earlier = static_cast<double>(before.succeeded + before.errors());
     const auto later = static_cast<double>(during.succeeded + during.errors());
     const auto rise =
@@ -145,7 +148,8 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
     addRequests(all, facts, facts.requests().endOfStartUpRequests(), episodeLog.now);
     std::ranges::stable_sort(all, {}, &IncidentInterval::from);
 
-    // The harm of one fault may not have shown yet when the next one comes.
+    // Join a fault to the previous interval if it follows within the slow threshold, because the
+    // impact of the previous fault may not be visible yet.
     const auto slowAfter = std::min<Duration>(facts.slowThreshold(), std::chrono::hours(24));
     std::vector<IncidentInterval> joined;
     for (const auto& each : all) {
@@ -156,7 +160,8 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
             joined.push_back(each);
         }
     }
-    // The user has chosen how long these took, so their episodes are listed instead.
+    // Drop the intervals with manual stepping, because the user chose their durations. Their
+    // episodes are listed instead.
     std::erase_if(joined, [&](const IncidentInterval& each) {
         return facts.requests().wasSteppedBetween(each.from, each.to);
     });

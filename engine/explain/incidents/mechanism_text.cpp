@@ -1,4 +1,5 @@
-/// What the protocol could not do, why, and what ended that.
+/// Formats the mechanism of an incident: what the protocol could not do, why, and what ended the
+/// stall.
 
 #include "engine/explain/incidents/mechanism_text.h"
 
@@ -65,7 +66,8 @@ public:
         for (const auto& other : others) {
             const auto& cause = other.stall.cause;
             const bool isNew = !std::ranges::includes(namedFaults, cause.faults);
-            // A further wait for the same faults adds little, unless the states show it.
+            // Mention a further stall with the same faults only if the nodes' states show it, or if
+            // it is a lack of capacity.
             const bool isFelt =
                 !other.stall.requests.empty() || other.length > m_incident.range.slowAfter;
             if (isFelt
@@ -96,7 +98,8 @@ private:
         return episodes::durationText(length, m_about, m_vocabulary);
     }
 
-    /// Fills one of the texts of the stall's row, or else `fallback`.
+    /// Fills in the text named `meaning` from the card's row for the stall, or `fallback` if the
+    /// card has no such text.
     [[nodiscard]] std::string fill(const IncidentStall& group, std::string_view meaning,
                                    std::string_view fallback) const
     {
@@ -130,7 +133,8 @@ private:
         }
     }
 
-    /// Returns true if the stall is that one region's clients could not reach the other regions.
+    /// Returns true if the stall means that the clients of one region could not reach the other
+    /// regions.
     [[nodiscard]] bool isOfRegion(const IncidentStall& group) const
     {
         return m_incident.affected.kind == AffectedClients::Kind::Region
@@ -178,7 +182,8 @@ private:
         return found != m_incident.lines.end() ? &*found : nullptr;
     }
 
-    /// Names the load, the faults, and the resource that most failures or waits are due to.
+    /// Returns a clause that names the load increase, the faults, and the resource that caused most
+    /// failures or waits.
     [[nodiscard]] std::string loadClause(analysis::requests::CauseChain cause) const
     {
         std::erase_if(cause.rootCauses, [](const RootCause& each) { return each.isOverload(); });
@@ -205,7 +210,8 @@ private:
         return text;
     }
 
-    /// Returns an empty text if the trace does not show the cause.
+    /// Returns the clause for the share's cause, or an empty text if the trace does not show the
+    /// cause.
     [[nodiscard]] std::string clauseOf(const CauseShare& share) const
     {
         using Kind = analysis::requests::Bottleneck::Kind;
@@ -218,8 +224,8 @@ private:
             : causeClauseOf(share, m_about, m_vocabulary);
     }
 
-    /// Names the fault that has cut a link, which says more than a list of links. Returns an empty
-    /// text if the fault has no better name.
+    /// Returns a clause for the fault that cut a link, such as "n1 was isolated", which says more
+    /// than a list of links. Returns an empty text if the fault has no such description.
     [[nodiscard]] std::string cutClause(EventId fault) const
     {
         const auto line = std::ranges::find_if(m_incident.lines, [&](const IncidentEvent& each) {
@@ -249,7 +255,7 @@ private:
         return EpisodeFormatter(cut, m_about, m_vocabulary).formatPattern(pattern);
     }
 
-    /// Names all root causes together.
+    /// Returns one clause that names all root causes.
     [[nodiscard]] std::string faultsClause(analysis::requests::CauseChain cause) const
     {
         std::vector<std::string> clauses{""};
@@ -264,7 +270,8 @@ private:
         return joinClauses(clauses);
     }
 
-    /// Returns a line as a clause in the past tense.
+    /// Returns the incident's line with this index as a clause in the past tense, such as "n1
+    /// restarted".
     [[nodiscard]] std::string eventClause(std::size_t index) const
     {
         const auto& line = m_incident.lines[index];

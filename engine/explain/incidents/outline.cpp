@@ -15,7 +15,8 @@ using analysis::requests::Request;
 using episodes::Episode;
 using episodes::EpisodeType;
 
-/// Of an even number, the later one of the middle two.
+/// Returns the request with the median latency, or nullptr. For an even count, returns the slower
+/// of the middle two.
 const Request* middleOf(std::vector<const Request*> all, Instant now)
 {
     const auto middle = all.begin() + std::ssize(all) / 2;
@@ -30,7 +31,8 @@ bool isRequestError(const Request& request)
     return request.outcome != Outcome::Succeeded;
 }
 
-/// The latest instant of which a digest that cannot be rebuilt from the findings has totals.
+/// Returns the end of the latest digest that cannot be rebuilt from the findings, or Instant::min()
+/// if there is none. Up to that time, only totals are known.
 Instant endOfFixedDigest(const episodes::EpisodeLog& episodeLog)
 {
     auto end = Instant::min();
@@ -74,8 +76,9 @@ public:
                     all.push_back(std::move(incident));
                 }
             }
-            // The wait for the first leader is no incident, and does not keep a load from being
-            // one.
+            // Intervals before the first incident, such as the wait for the first leader, leave
+            // `earliest` unchanged. An incident can then still begin with a load increase during
+            // that wait.
             if (isInDigest || !all.empty()) {
                 earliest = std::max(earliest, interval.to + Duration(1));
             }
@@ -84,8 +87,9 @@ public:
     }
 
 private:
-    /// Episodes leave out what is routine, such as the wait for the first leader. An impact can be
-    /// nested in a fault outside the interval: nodes notice a lost connection only after seconds.
+    /// Returns true if an episode reports an impact on clients during the interval. Routine waits,
+    /// such as for the first leader, have no such episode. Faults outside the interval are searched
+    /// too, because nodes notice a lost connection only after seconds.
     [[nodiscard]] bool hasCostEpisode(const IncidentInterval& interval) const
     {
         const auto isCost = [&](const Episode& each) {
@@ -97,8 +101,9 @@ private:
         });
     }
 
-    /// Nothing is known of clients if none asked. A wait at real nodes counts only if the findings
-    /// have it, because a node that is not heard may have answered.
+    /// Returns true if there is evidence of how the incident affected clients. There is none if no
+    /// client sent a request. On real nodes, a wait counts only if a finding confirms it, because a
+    /// node that is silent to the observer may have responded.
     [[nodiscard]] bool isKnown(const Incident& incident) const
     {
         const auto isFound = [&](auto... types) {
@@ -118,8 +123,8 @@ private:
                            EpisodeType::Backlog));
     }
 
-    /// `earliest` is just after the incident before it, and `next` is the start of the next
-    /// interval.
+    /// Builds the incident for an interval. `earliest` is just after the previous incident, and
+    /// `next` is the start of the next interval.
     Incident incidentOf(const IncidentInterval& interval, Instant earliest, Instant next)
     {
         if (!m_loads) {
@@ -169,7 +174,8 @@ private:
         const auto& range = incident.range;
         auto& impact = incident.impact;
         impact = impactOf(m_facts.trace(), m_requests, m_episodeLog.stale, range, m_episodeLog.now);
-        // Not every source stores its losses beside the events.
+        // Also count the lost writes of the findings, because not every source stores a list of
+        // losses in the trace.
         for (const auto& each : m_episodeLog.findings) {
             if (each.is(EpisodeType::LostWrite) && each.from >= range.from
                 && each.from <= range.to) {
@@ -180,7 +186,8 @@ private:
             m_episodeLog.outages, std::back_inserter(incident.outages),
             [&](const auto& each) { return each.from < range.to && each.to > range.from; });
         incident.breakdown = breakdownOf(m_facts, range, impact.tally.outage, m_episodeLog.now);
-        if (!incident.hasClosedLoad) { // the clients of an open load are only a pool
+        if (!incident.hasClosedLoad) {
+            // The clients of an open-loop load are only a pool, so blocked clients mean nothing.
             incident.breakdown.blocked.reset();
         }
         HarmedRequests harmed{unusualErrorsOf(incident), requestsInProgress(m_requests, range)};
@@ -197,8 +204,9 @@ private:
         return harmed;
     }
 
-    /// Sets Incident::before and Incident::routineFailures, and returns the other errors. A failure
-    /// is routine if a node decided it, or if it has no root cause and was as frequent before.
+    /// Sets Incident::before and Incident::routineFailures, and returns the errors that are not
+    /// routine. A failure without a root cause is routine if a node decided it, or if such failures
+    /// were as frequent before the first fault.
     std::vector<const Request*> unusualErrorsOf(Incident& incident) const
     {
         using analysis::metrics::OutcomeCounts;
@@ -232,9 +240,9 @@ private:
         return errors;
     }
 
-    /// An outage comes before the errors, unless more requests failed outside the outages than
-    /// were slow or failed in them. It comes before the slow requests, unless those that met no
-    /// outage account for most of the waiting time.
+    /// Chooses the impact for the headline. An outage ranks above errors, unless more requests
+    /// failed outside the outages than were slow or failed within them. It also ranks above slow
+    /// requests, unless the requests that met no outage account for most of the waiting time.
     void addWorstImpact(Incident& incident, const HarmedRequests& harmed) const
     {
         const auto& errors = harmed.errors;
@@ -317,7 +325,8 @@ private:
                 return each.episode.kind == episodes::EpisodeKind::Recovery
                     && each.at == interval.repaired;
             });
-        // Harm under a load that is still higher may be that of the load.
+        // Report no lingering impact while the load is still raised, because the load may be its
+        // cause.
         bool isLoadHigher = false;
         for (const auto& line : incident.lines) {
             isLoadHigher = line.kind == IncidentEvent::Kind::LoadRise
@@ -330,7 +339,8 @@ private:
             incident.aftermath = {
                 (hasErrors ? errors.back()->ended : interval.to) - *interval.repaired, hasErrors};
         }
-        // Only an answer to a later request shows that, and clients of real nodes wait unseen.
+        // Add the line "The impact ended" only if a later request has succeeded. Real nodes never
+        // get this line, because their clients may be waiting unobserved.
         const auto end = incident.range.to;
         const auto later = endedIn({end, end + settlingTime}, [&](const Request& each) {
             return each.outcome == Outcome::Succeeded && each.submittedAt > end;
@@ -365,17 +375,20 @@ private:
     const analysis::requests::RequestTracker& m_requests;
     const episodes::EpisodeLog& m_episodeLog;
     trace::Capabilities m_source;
-    std::optional<std::vector<LoadChange>> m_loads; ///< read for the first incident
+    /// Read lazily, when the first incident is built.
+    std::optional<std::vector<LoadChange>> m_loads;
 };
 
-/// A slow request begins before it is slow, and folded repeats can begin before the incident.
+/// Returns true if the incident already reports this client impact. Any overlap counts, because a
+/// slow request starts before it becomes slow, and merged repeats can start before the incident.
 bool reportsImpactOf(const Incident& incident, const Episode& episode)
 {
     return isClientImpact(episode) && !episode.logged && !episode.dropped
         && episode.from <= incident.range.to && episode.to >= incident.range.from;
 }
 
-/// A suspect invariant and what a log says keep their own words.
+/// Returns true if the incident replaces the episode in the outline. Suspect invariants and
+/// episodes from logs stay separate, so that they keep their own text.
 bool belongsToIncident(const Incident& incident, const Episode& episode)
 {
     if (episode.logged || episode.isCondition || episode.dropped
@@ -473,7 +486,8 @@ RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::Epis
             outline.entries.emplace_back(episodeLog.episodes[i]);
         }
     }
-    // An election moves behind what happened during its campaigns.
+    // An election is listed at the time of its win, so move it behind the episodes that began
+    // during its campaigns.
     for (auto i = std::ssize(outline.entries) - 1; i >= 0; --i) {
         const auto entry = outline.entries.begin() + i;
         const auto& episode = std::get<Episode>(*entry);

@@ -1,4 +1,4 @@
-/// Incidents for terminals and scripts.
+/// Formats incidents as plain text, for terminals and scripts.
 
 #include "engine/explain/incidents/incident_text.h"
 

@@ -81,7 +81,8 @@ Figure::Card OutlineFigures::cardOf(const Incident& incident) const
     }
     render::OverviewOptions options{.now = log.now, .vocabulary = vocabulary};
     showInOverview(log, about, options);
-    // The impact keeps a third of the width, however long a fault outlasts it.
+    // Limit the strip's range, so that the impact fills at least a third of the width even if a
+    // fault lasts much longer.
     const auto length = std::max(incident.range.to - incident.range.from, incident.range.slowAfter);
     const auto from = std::max(incident.range.from - length / 4, m_run.begin());
     const auto end = std::min(incident.coversUntil, incident.range.to + 3 * length / 2);
@@ -109,7 +110,8 @@ Figure OutlineFigures::figureOfIncident(const Incident& incident) const
         figure.lines.push_back({sentence});
     }
     for (std::size_t i = 0; i < text.lines.size(); ++i) {
-        // A figure cannot be unfolded, so it also lists the faults and the new leaders.
+        // A reader cannot unfold a static figure, so also show the folded lines of faults and new
+        // leaders.
         const auto& line = text.lines[i];
         const auto& event = incident.lines[i];
         const bool isReaction =

@@ -179,7 +179,8 @@ Order Causality::order(EventId id, EventId other)
 EventSet Causality::pastOf(EventId id, EventId first) const
 {
     EventSet cone(first, id);
-    // If the past contains an event of a node, it contains all earlier ones of that node.
+    // reached[slot] is true once the past contains an event of that node. The past then also
+    // contains all earlier events of the node.
     std::vector<bool> reached(m_processes.nodes().size());
     const auto expand = [&](const Event& event) {
         if (event.cause >= first) {

@@ -43,7 +43,7 @@ void StepCoverage::observe(EventId id, const Event& event)
     if (m_seesStart && !m_missesSteps && event.kind != Kind::Gap) {
         return;
     }
-    // A killed process has not reported its last steps.
+    // A killed process may not have reported its last steps.
     const bool isKill = m_isOfRealNodes && event.kind == Kind::Crash
         && event.detail != static_cast<std::uint8_t>(CrashReason::Stopped);
     if (update(event)) {

@@ -23,7 +23,7 @@ constexpr std::array<TimeUnit, 7> timeUnits{{{"ns", 1, 1000},
                                              {"h", 3600e9, 48},
                                              {"d", 86400e9, HUGE_VAL}}};
 
-/// Rounds to three significant digits, but to no digit that is finer than the resolution.
+/// Rounds to three significant digits, but keeps no decimal that is finer than the resolution.
 double roundSignificant(double value, double resolution)
 {
     double scale = 1;
@@ -40,7 +40,8 @@ std::string durationText(Duration duration, Duration resolution)
     const auto length = std::abs(static_cast<double>(duration.count()));
     const auto step = static_cast<double>(resolution.count());
     for (const auto& unit : timeUnits) {
-        // Whole units must not claim more than the resolution gives.
+        // Skip a unit that is much finer than the resolution, because it would suggest a false
+        // precision.
         if (step >= 10 * unit.nanoseconds && unit.nanoseconds < 1e9) {
             continue;
         }
@@ -57,7 +58,8 @@ std::string durationText(Duration duration, Duration resolution)
 
 std::string secondsText(Duration time, int decimals)
 {
-    // Most halves have no exact binary value, so they are rounded before the conversion.
+    // Round before converting to seconds. A tie such as 0.15 s has no exact binary value, and could
+    // be rounded the wrong way.
     double unit = 1e9;
     for (int i = 0; i < decimals; ++i) {
         unit /= 10;

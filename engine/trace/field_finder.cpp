@@ -8,7 +8,8 @@ namespace lightcone::trace {
 
 namespace {
 
-/// How many bytes at `now` are those that were at `before`.
+/// Returns how many bytes from offset `now` of the new version are an unchanged copy of the bytes
+/// from offset `before` of the old version.
 std::size_t keptBytes(describe::Pieces pieces, std::size_t before, std::size_t now)
 {
     std::size_t at = 0;

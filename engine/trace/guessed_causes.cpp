@@ -8,7 +8,8 @@
 namespace lightcone::trace {
 namespace {
 
-/// Services are ours, so their causes are known.
+/// Returns true if the node runs a user's program. Lightcone implements the services itself, so the
+/// causes of their events are known.
 bool isHostedProgram(const RunInfo& about, NodeId node)
 {
     const auto member = std::ranges::find(about.members, node, &node::Member::id);
@@ -17,7 +18,7 @@ bool isHostedProgram(const RunInfo& about, NodeId node)
 
 bool answersByItsId(const Event& answer, const Event& asked)
 {
-    // The answer to a request that was passed on goes to its client.
+    // The response to a forwarded request goes to the client, not to the node that forwarded it.
     const bool toAsker = answer.peer == asked.peer || (answer.request && isClient(answer.peer));
     if (!toAsker || !answer.payload || !asked.payload) {
         return false;

@@ -27,7 +27,8 @@ void TraceHasher::add(const Event& event)
     m_hasher.add(event.cause.value);
     m_hasher.add(static_cast<std::uint64_t>(event.at.time_since_epoch().count()));
     m_hasher.add(std::uint64_t{event.node.value} << 32 | event.peer.value);
-    // Whether an expectation had something to examine is no part of a run.
+    // Hash an expectation that had nothing to examine like one that passed, because the difference
+    // is not part of the run.
     const bool passed = event.kind == Kind::Expect && event.detail == notCheckedDetail;
     const std::uint64_t detail = passed ? 1 : event.detail;
     m_hasher.add(std::uint64_t{event.tag} << 16 | detail << 8
@@ -58,7 +59,7 @@ std::optional<EventId> firstDifference(const Trace& a, EventId last, const Trace
         const auto& one = a[EventId(number)];
         const auto& other = b[EventId(number)];
         if (&one == &other) {
-            continue; // branches share these chunks
+            continue; // branches share the events before their fork
         }
         ofA.add(one);
         ofB.add(other);

@@ -110,7 +110,8 @@ std::vector<std::uint64_t> EventIndex::positionsOf(NodeId node,
     const auto& events = *lane;
     std::uint64_t low = 0;
     for (std::size_t i = 0; i < sorted.size(); ++i) {
-        // The next one is usually near: search in growing steps, then halve.
+        // The next position is usually close to the previous one, so use an exponential search
+        // followed by a binary search.
         auto high = low;
         for (std::uint64_t step = 8; high < events.size() && events[high] < sorted[i].value;
              step *= 2) {

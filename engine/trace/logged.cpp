@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::string_view importReportField = "report";
 
-/// The last field of the event's payload, if it has that name and type.
+/// Returns the last field of the payload's record, if that field has the given name and type.
 template <class T>
 std::optional<T> lastPayloadField(const describe::Value& record, std::string_view name)
 {
@@ -37,7 +37,7 @@ std::optional<Logged> logSourceOf(const Event& event)
     }
     const auto value = event.payload->describe();
     auto logged = lastPayloadField<Logged>(value, loggedField);
-    // A note has the line's text once, as its own.
+    // A note stores the log line only once, in its own `text` field.
     if (logged && logged->text.empty() && value.name() == describe::shapeOf<node::Text>()->name) {
         const auto* text = value.find("text");
         if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
@@ -54,7 +54,8 @@ bool isInferred(const Trace& trace, EventId id)
         return false;
     }
     if (event.kind == Kind::Send || event.kind == Kind::Deliver) {
-        // The shape says it, because a picture asks this of each arrow in each frame.
+        // Read the flag from the shape instead of decoding the payload, because a view asks this
+        // for every arrow in every frame.
         return event.payload->shape()->fields.back().shape->tone == inferredTone;
     }
     const auto logged = logSourceOf(event);

@@ -55,7 +55,7 @@ public:
     }
     void encode(Bytes& out) const override { out += bytes(); }
 
-    /// The vault owns the memory, so this only releases a reference to the vault.
+    /// The arena owns the memory, so this only releases a reference to the arena.
     static void operator delete(void*);
 
 private:
@@ -66,7 +66,7 @@ private:
     const describe::ShapePtr* m_shape;
 };
 
-/// The vault's pointer is stored beside the payload, because it is needed after the payload's
+/// The arena's pointer is stored beside the payload, because it is needed after the payload's
 /// destruction.
 struct MappedArena::Slot
 {
@@ -76,7 +76,7 @@ struct MappedArena::Slot
 
 void MappedArena::StoredPayload::operator delete(void* place)
 {
-    // This may destroy the vault, and the memory with it.
+    // Releasing this reference may destroy the arena, including the memory of this slot.
     const auto arena = std::move(std::launder(reinterpret_cast<Slot*>(place))->arena);
 }
 
@@ -93,7 +93,8 @@ std::shared_ptr<MappedArena> MappedArena::open(std::filesystem::path folder,
 
 std::filesystem::path MappedArena::defaultFolder()
 {
-    // The system's folder for temporary files is often in memory, which would defeat the purpose.
+    // Prefer /var/tmp. The default temporary folder is often in RAM, so a file there would save no
+    // memory.
     std::error_code none;
     const std::filesystem::path large = "/var/tmp";
     if (std::getenv("TMPDIR") == nullptr && std::filesystem::is_directory(large, none)) {
@@ -147,8 +148,8 @@ void MappedArena::addSegment(std::size_t minimum)
     m_used = 0;
 }
 
-/// Allocates the disk space immediately, because a missing page would later raise a signal. nullptr
-/// if the folder has no room.
+/// Maps a new temporary file, or returns nullptr if the folder has no space. Allocates the disk
+/// space immediately, because a page that the disk cannot store would later raise a signal.
 std::byte* MappedArena::map([[maybe_unused]] std::size_t bytes) const
 {
 #ifdef LIGHTCONE_HAS_MAPPED_FILES
@@ -194,7 +195,8 @@ node::PayloadPtr MappedArena::storePayload(const node::PayloadPtr& payload)
     return kept;
 }
 
-/// There are few shapes, and recent ones are needed again.
+/// Returns the arena's own pointer to the shape. A linear search suffices, because there are few
+/// shapes.
 const describe::ShapePtr& MappedArena::internShape(const describe::ShapePtr& shape)
 {
     const auto known = std::find(m_shapes.begin(), m_shapes.end(), shape);
@@ -212,7 +214,7 @@ void MappedArena::releaseOldSegments()
     if (m_segments.size() < m_released + awake + 1) {
         return;
     }
-    // Includes older segments, because reading may have brought them back into memory.
+    // Release the older segments again too, because reads may have brought them back into memory.
     m_released = m_segments.size() - awake;
 #ifdef LIGHTCONE_HAS_MAPPED_FILES
     for (std::size_t i = 0; i < m_released; ++i) {

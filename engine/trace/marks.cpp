@@ -169,7 +169,7 @@ bool MarkLog::decode(BytesView bytes)
             return false;
         }
         entry.step += static_cast<std::uint32_t>(after);
-        // A later kind comes from a newer build.
+        // Skip a mark of a kind that a newer build has added.
         if (kind <= static_cast<std::uint8_t>(node::MarkKind::AbandonsRound)) {
             entry.kind = static_cast<node::MarkKind>(kind);
             entry.peers = numberOf(peers);

@@ -11,11 +11,13 @@
 namespace lightcone::trace {
 namespace {
 
-// Files store these names of subjects. A subject's number is `from`, and `needed` is the resource.
+// Files store these subject names. In a mark with such a subject, the subject's number is the start
+// time, and `needed` is the Resource.
 constexpr std::string_view queueWaitSubject = "machine.wait";
 constexpr std::string_view utilisationSubject = "machine.busy";
 
-/// Leaves out what only a damaged file has.
+/// Calls `take` for each of the event's marks with this subject. Skips marks with an invalid time
+/// or resource, which only a damaged file has.
 template <class Take>
 void forEachQueueMark(const MarkLog& marks, EventId event, std::string_view subject, Take take)
 {
@@ -35,7 +37,7 @@ std::uint64_t storedNanoseconds(Duration time)
     return static_cast<std::uint64_t>(time.count());
 }
 
-/// Returns the reports of the period that ends at `end`.
+/// Returns the utilisation reports of the period that ends at `end`.
 std::vector<Utilisation> reportsUpTo(const Trace& trace, Instant end)
 {
     const EventId first(eventAt(trace, end - Duration(1)).value + 1);
@@ -142,7 +144,7 @@ std::vector<UtilisationTotal> utilisationBetween(const Trace& trace, Instant fro
     from = startOfPeriod(std::max(from, Instant{}));
     to = to < last ? startOfPeriod(to + utilisationPeriod - Duration(1)) : last;
     std::map<std::tuple<Resource, NodeId, NodeId>, UtilisationTotal> totals;
-    // A report also covers the periods before it that had no event.
+    // A report also covers the preceding periods in which no event happened.
     for (auto end = from; end < to;) {
         const EventId report(eventAt(trace, end + utilisationPeriod - Duration(1)).value + 1);
         end = std::max(startOfPeriod(trace[report].at), end + utilisationPeriod);

@@ -23,7 +23,8 @@ private:
     std::vector<RequestId>& m_found;
 };
 
-/// The shape of what the payload holds: one alternative of a variant.
+/// Returns the shape of the payload's content. For a variant, this is the shape of the active
+/// alternative.
 const describe::Shape& partOf(const node::Payload& payload)
 {
     const auto& whole = *payload.shape();
@@ -32,7 +33,8 @@ const describe::Shape& partOf(const node::Payload& payload)
                                                             : whole;
 }
 
-/// In order, without duplicates. `bytes` is room for the encoded payload.
+/// Stores the request ids that the payload contains in `found`, sorted and without duplicates.
+/// `bytes` is a scratch buffer for the encoded payload.
 void findRequests(const node::Payload& payload, Bytes& bytes, std::vector<RequestId>& found)
 {
     bytes.clear();
@@ -45,7 +47,8 @@ void findRequests(const node::Payload& payload, Bytes& bytes, std::vector<Reques
     found.erase(std::unique(found.begin(), found.end()), found.end());
 }
 
-/// Whether an event of this kind inherits the requests of its cause when it names none itself.
+/// Returns true if an event of this kind inherits the requests of its cause when it names none
+/// itself.
 bool passesOn(Kind kind)
 {
     switch (kind) {
@@ -63,7 +66,8 @@ bool passesOn(Kind kind)
     }
 }
 
-/// Whether the event is the first one with its payload.
+/// Returns true if the event introduces its payload. A Deliver, for example, only repeats the
+/// payload of its Send.
 bool carries(const Event& event)
 {
     return event.payload && (event.kind == Kind::Send || event.kind == Kind::Write);
@@ -112,7 +116,8 @@ bool belongsToRequest(const Trace& trace, EventId id, RequestId request, Request
     const auto& cause = recent->entries[event.cause.value % recentAnswers];
     bool possible = true;
     if (!event.request && cause.event == event.cause && cause.request == request && !cause.holds) {
-        // Then only its own payload can name the request. Searching is quicker than reading.
+        // The cause does not belong to the request, so only the event's own payload can name the
+        // request. Searching the bytes for the id is faster than parsing them.
         recent->bytes.clear();
         if (carries(event)) {
             event.payload->encode(recent->bytes);

@@ -8,7 +8,8 @@ namespace {
 
 constexpr unsigned maxRuleValues = 3;
 
-/// The first index below `end` that is not within; those within come first.
+/// Returns the first index below `end` for which `isWithin` is false, or `end`. All indices for
+/// which it is true must come first.
 template <class IsWithin>
 std::uint64_t firstIndexBeyond(std::uint64_t end, IsWithin isWithin)
 {

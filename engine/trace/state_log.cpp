@@ -104,7 +104,8 @@ LoggedStates::Message* LoggedStates::messageOf(EventId send) const
     return found != m_messages.end() && found->send == send ? &*found : nullptr;
 }
 
-/// Reads the events up to that one; all of them if the ends of messages tell when those are due.
+/// Indexes the events up to `last`. For a complete run, indexes all events, because a message's
+/// later Deliver or Drop event tells when the message is due.
 void LoggedStates::indexUpTo(EventId last) const
 {
     last = m_log->m_complete ? EventId(m_trace->size()) : last;
@@ -226,7 +227,8 @@ ClusterState LoggedStates::at(EventId event) const
         node.state =
             node.life != Life::NotStarted ? describedAt(event, member.id) : describe::Value();
     }
-    std::ranges::sort(state.nodes, {}, &NodeState::id); // a log orders its members by name
+    // An imported log lists its members by name, so sort them by id.
+    std::ranges::sort(state.nodes, {}, &NodeState::id);
     state.flights = flightsAt(event);
     state.links = linksAt(event);
     const std::lock_guard logLock(m_log->m_mutex);
@@ -293,7 +295,8 @@ void LoggedStates::replayChanges(EventId first, EventId last, StateRecorder& rec
         changes.emplace_back(each->first, ChangeKind::Arrival, arrivals.size());
         arrivals.push_back(each->second);
     }
-    // A file cannot forget a client, so it gets only those that stay.
+    // A file cannot remove a client again. So clients are reported only for a complete run, in
+    // which no client is replaced.
     const auto clients = m_log->m_complete ? m_log->m_clients.at(before) : std::vector<NodeId>();
     const auto rules = m_log->m_rules;
     logLock.unlock();

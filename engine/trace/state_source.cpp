@@ -6,7 +6,7 @@ namespace lightcone::trace {
 
 namespace {
 
-/// The fields of states that were described whole.
+/// Provides the members' fields from a fully decoded ClusterState.
 class DescribedFields final : public MemberFields
 {
 public:

@@ -13,7 +13,8 @@
 namespace lightcone::trace {
 namespace {
 
-/// The levels, and then the two ends.
+/// The labels of the three symptom levels, followed by the labels of the two ways in which a
+/// symptom ends.
 constexpr std::array<std::string_view, 5> symptomLabels{"alarm", "warning", "unwatched", "over",
                                                         "unseen"};
 constexpr std::size_t lastSymptomLevel = 2;
@@ -24,7 +25,8 @@ auto sameSymptomIn(Symptoms& all, const Symptom& symptom)
     return std::ranges::find_if(all, [&](const Symptom& each) { return each.isSame(symptom); });
 }
 
-/// Its texts come from other machines.
+/// Truncates and sanitises the symptom's texts, which come from other machines, so that the note
+/// can be parsed again.
 void fitIntoNote(Symptom& symptom)
 {
     constexpr std::size_t longest = 600;
@@ -123,7 +125,8 @@ std::vector<std::string> SymptomLog::update(std::vector<Symptom> found, bool any
     const auto has = [](const std::vector<Symptom>& all, const Symptom& symptom) {
         return sameSymptomIn(all, symptom) != all.end();
     };
-    // A figure in a text may change with each poll.
+    // Report a changed text at most every 5 s, because a number in the text may change with each
+    // poll.
     const bool renewsTexts = now - m_notedAt >= std::chrono::seconds(5);
     std::vector<std::string> notes;
     const auto note = [&](const SymptomNote& made) {

@@ -10,7 +10,8 @@ namespace {
 
 constexpr std::string_view beginsAt = "the run begins at ";
 
-/// Before it stand only notes about nodes that cannot be reached, and early acts.
+/// The number of events to search for the note with the start time. Only notes about unreachable
+/// nodes and early acts can precede that note.
 constexpr std::uint64_t latestBeginning = 256;
 
 std::optional<TimeOfDay> fromIso(std::string_view text)
@@ -76,7 +77,8 @@ std::optional<TimeOfDay> startTimeOf(const Trace& trace)
 
 std::optional<TimeOfDay> timeOfDay(std::optional<TimeOfDay> beginning, Instant at)
 {
-    // A file can contain any instant. The episodes of earlier parts have negative ones.
+    // Reject extreme instants, because a file can contain any value. Negative instants are valid:
+    // episodes inherited from an earlier part of a recording have them.
     if (!beginning || at < Instant(-std::chrono::years(10))
         || at > Instant(std::chrono::years(50))) {
         return std::nullopt;

@@ -16,7 +16,7 @@ namespace lightcone::trace {
 
 namespace {
 
-/// "c3" → 3; 0 for other names.
+/// Returns the number in a client's name, such as 3 for "c3", or 0 for any other name.
 std::uint32_t clientNumberIn(std::string_view name)
 {
     std::uint32_t place = 0;
@@ -50,8 +50,8 @@ std::string RunInfo::nameOf(NodeId id) const
 
 bool RunInfo::precedes(NodeId client, NodeId other) const
 {
-    // A simulation that continues a live run has both kinds; its own clients are numbered after the
-    // others.
+    // A simulation that continues a live run has clients with random ids and clients with
+    // sequential ids. The simulation's own, sequential clients come last.
     const auto order = [this](NodeId id) {
         const auto place = hasRandomId(id) ? clientNumbering->numberOf(id) : 0;
         return std::pair(place == 0, place != 0 ? place : id.value);

@@ -83,7 +83,8 @@ ClockPtr VectorClockTracker::clockOfCause(EventId cause, NodeId here) const
         }
         const auto& event = m_lookup(cause);
         if (isLocal(event)) {
-            // The clock of the same process already includes this.
+            // A cause on the same node needs no merge, because the node's clock already includes
+            // it.
             return event.node == here ? nullptr : m_clockLookup(cause);
         }
         if (event.kind == Kind::Duplicate) {

@@ -51,7 +51,7 @@ enum class AboutPart : std::uint8_t {
     Stall,
 };
 
-/// The lists of words, by their number in the file.
+/// The card's lists of words. A file identifies a list by its index in this array.
 constexpr std::array wordLists{&node::Pictures::messages,   &node::Pictures::roles,
                                &node::Pictures::fields,     &node::Pictures::facts,
                                &node::Pictures::failures,   &node::Pictures::meanings,
@@ -72,7 +72,7 @@ public:
         writer.text(bytes);
     }
 
-    /// A part with several fields.
+    /// Writes a part with several fields, which `fill` provides.
     template <class Fill>
     void record(AboutPart part, Fill fill)
     {
@@ -89,7 +89,8 @@ public:
         }
     }
 
-    /// 0, or the type's number plus one, then the value's bytes up to the end of the part.
+    /// Writes 0 for no value. Otherwise writes the type's number plus one, and then the value's
+    /// bytes, which extend to the end of the part.
     void value(ByteWriter& writer, const describe::Value& value)
     {
         writer.varint(value.exists() ? m_shapes->add(value.shape()) + 1 : 0);
@@ -159,7 +160,8 @@ void writeCard(AboutWriter& out, const node::Card& card)
     out.shape(AboutPart::Write, card.write);
 }
 
-/// A rule belongs to the group before it.
+/// Writes each group of rules followed by its rules. A reader assigns a rule to the preceding
+/// group.
 void writeAlgorithm(AboutWriter& out, const node::Pictures& pictures)
 {
     for (const auto& group : pictures.algorithm) {
@@ -304,7 +306,8 @@ void writeRun(AboutWriter& out, const RunInfo& about)
     out.text(AboutPart::Origin, about.origin);
 }
 
-/// The limits are those of a scenario's regions line.
+/// Returns true if the regions are valid. The limits are the same as for a scenario's `regions`
+/// line.
 bool hasSoundRegions(const RunInfo& about)
 {
     constexpr std::size_t maxStoredRegions = 16;
@@ -337,7 +340,7 @@ class AboutReader
 public:
     DecodedAbout whole;
 
-    /// False when the part is damaged.
+    /// Reads one part. Returns false if the part is damaged.
     bool take(std::uint64_t part, BytesView bytes)
     {
         ByteReader reader(bytes);

@@ -15,7 +15,7 @@ constexpr int zstdLevel = 3;
 constexpr std::size_t minSizeToCompress = 512;
 constexpr std::size_t skippableHeader = 8;
 
-/// A zstd frame that unpacks to nothing (RFC 8878 §3.1.2).
+/// Appends a skippable zstd frame, which decompresses to nothing (RFC 8878 §3.1.2).
 void appendPadding(Bytes& out, std::size_t size)
 {
     const auto content = size > skippableHeader ? size - skippableHeader : 0;
@@ -31,7 +31,8 @@ std::optional<Bytes> pack(BytesView raw)
         return std::nullopt;
     }
     const auto bound = ZSTD_compressBound(raw.size());
-    const auto room = std::make_unique_for_overwrite<char[]>(bound); // most stays untouched
+    // Leave the buffer uninitialised, because most of it is never written.
+    const auto room = std::make_unique_for_overwrite<char[]>(bound);
     const auto size = ZSTD_compress(room.get(), bound, raw.data(), raw.size(), zstdLevel);
     if (ZSTD_isError(size) != 0 || size > raw.size() - raw.size() / 8) {
         return std::nullopt;

@@ -25,7 +25,7 @@ std::string jsonText(std::string_view text)
     return describe::printable(boost::json::serialize(boost::json::string(text)));
 }
 
-/// Microseconds, exact to the nanosecond.
+/// Formats an instant in microseconds, with three decimals for the nanoseconds.
 std::string microseconds(Instant at)
 {
     const auto count = at.time_since_epoch().count();
@@ -34,17 +34,18 @@ std::string microseconds(Instant at)
     return fmt::format("{}{}.{:03}", count < 0 ? "-" : "", size / 1000, size % 1000);
 }
 
-/// A field of a node's state that becomes a curve.
+/// A value of a state field, which the export shows as a counter track.
 struct CounterSample
 {
     EventId event;
     NodeId node;
     std::string name;
     std::int64_t value = 0;
-    std::string role{}; ///< if set, this is a change of the node's role, and no curve
+    /// If set, the sample is a change of the node's role instead of a counter value.
+    std::string role{};
 };
 
-/// Finds the changes of roles, epochs and commit indices, without describing the rest of the
+/// Finds the changes of roles, epochs and commit indices, without decoding the other fields of the
 /// states.
 class CounterReader final : public StateRecorder, public FieldFilter
 {
@@ -125,7 +126,8 @@ private:
     void add(EventId event, NodeId member, const std::string& name, const describe::Value& value)
     {
         if (value.exists() && value.kind() == describe::ShapeKind::Enum) {
-            // A restart can repeat the role, so the writer drops the repetitions.
+            // Roles are not deduplicated here, because a node can restart with the same role. The
+            // writer drops the repetitions.
             changes.push_back({event, member, name, 0, std::string(value.name())});
             return;
         }
@@ -146,7 +148,9 @@ private:
 
 constexpr int stepThread = 1;
 constexpr int sendThread = 2;
-constexpr int noteThread = 3; ///< Perfetto hides an instant that begins with a slice of its thread
+/// Notes have their own thread, because Perfetto hides an instant event that begins together with a
+/// slice of the same thread.
+constexpr int noteThread = 3;
 
 class ChromeWriter
 {
@@ -240,8 +244,8 @@ private:
         return std::clamp(gap, minimum, maximum);
     }
 
-    /// A slice carries its own end of an arrow. Perfetto would bind a separate flow event to the
-    /// last of several slices that begin together.
+    /// Writes a slice, which includes its end of a message arrow. A separate flow event would not
+    /// work, because Perfetto binds it to the last of several slices that begin together.
     void slice(EventId id, const Event& event, int thread, const char* category, EventId arrow = {})
     {
         row(fmt::format(
@@ -363,7 +367,7 @@ private:
         m_now = std::max(m_now, event.at);
     }
 
-    /// Operations without an answer, roles and faults end with the run.
+    /// Ends all open spans at the end of the run: roles, faults and operations without a response.
     void closeSpans()
     {
         for (const auto& [place, name] : m_spans) {
@@ -374,7 +378,7 @@ private:
         }
     }
 
-    /// Writes the changes of the curves up to an event. It reads them in portions.
+    /// Writes the counter and role changes up to an event. The states are read in batches.
     void writeCurves(EventId upTo)
     {
         if (m_excerpt->states == nullptr) {
@@ -414,7 +418,8 @@ private:
     bool m_first = true;
     Instant m_now{};
     std::map<RequestId, std::string> m_open;
-    std::map<std::pair<NodeId, std::string>, std::string> m_spans; ///< names, by node and track
+    /// The name of the open span, by node and track.
+    std::map<std::pair<NodeId, std::string>, std::string> m_spans;
     CounterReader m_curves;
     std::size_t m_nextCurve = 0;
     EventId m_heard{};

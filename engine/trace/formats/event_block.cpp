@@ -133,8 +133,8 @@ public:
         for (std::size_t i = 0; i < columnCount; ++i) {
             m_columns.emplace_back(reader.text());
         }
-        // Later versions may append columns. Each event takes one byte in each of the first two
-        // columns.
+        // Extra columns from later versions are ignored. Each event takes one byte in the Kind
+        // column, so the size of that column limits the event count.
         return reader.ok() && m_header.count <= column(Column::Kind).left() && openPayloads();
     }
 

@@ -32,7 +32,8 @@ public:
     [[nodiscard]] describe::Value describe() const override
     {
         auto value = describe::decodeValue(shape(), m_pool->bytes(m_index));
-        // The block's checksum is correct, so this can only be a writer's mistake.
+        // The block's checksum is correct, so a decoding error can only come from a bug in the
+        // writer.
         return value ? std::move(*value)
                      : describe::Value::text(describe::shapeOfKind(describe::ShapeKind::Text),
                                              "unreadable: " + value.error().message);

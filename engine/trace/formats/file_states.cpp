@@ -51,7 +51,8 @@ public:
         ValueSkipper skipper{};
     };
 
-    /// Without a segment it starts at the run's beginning and uses only events.
+    /// If `segment` is nullptr, the cursor starts at the beginning of the run, and derives what it
+    /// can from the events alone.
     Cursor(const Trace& trace, const Segment* segment)
         : m_trace(&trace)
         , m_segment(segment)
@@ -72,7 +73,8 @@ public:
 
     [[nodiscard]] const Segment* segment() const { return m_segment; }
 
-    /// Calls changed(event, part or Change, message) after each change.
+    /// Moves to event `to`. Calls changed(event, target, message) after each change, where `target`
+    /// is a ChangeTarget value.
     template <class Changed>
     void advance(EventId to, Changed changed)
     {
@@ -130,7 +132,8 @@ private:
         }
     }
 
-    /// An event before the segment, given by its distance; none if the distance is invalid.
+    /// Returns the event `distance` events before `from`. Fails the reader if the distance is
+    /// invalid.
     EventId earlier(std::uint64_t distance, EventId from)
     {
         if (distance >= from.value) {
@@ -251,7 +254,9 @@ private:
     void patch(PatchedBytes& known)
     {
         const auto written = known.apply(m_reader);
-        // Writers end the first block long before this. In later ones they count on ropes.
+        // Limit the bytes that patches write, so that a damaged file cannot take too long. A writer
+        // ends the first block far below this limit. In later blocks, patches of nodes are not
+        // counted, because writers rely on ropes to keep those cheap.
         m_written += m_blocks == 1 || &known == &links || &known == &rules ? written : 0;
         if (m_written > 4 * StateEncoder::maxWrittenBytes(m_raw.size())) {
             m_reader.fail();
@@ -260,7 +265,7 @@ private:
 
     const Trace* m_trace;
     const Segment* m_segment;
-    std::size_t m_blocks = 0; ///< that were opened
+    std::size_t m_blocks = 0; ///< the number of blocks opened so far
     Bytes m_raw;
     ByteReader m_reader{{}};
     EventId m_next{};
@@ -340,12 +345,13 @@ public:
     }
 
 private:
-    /// Only the fields that are asked for get decoded, because a log can be long.
+    /// Locates a member's encoded state. Only the requested fields are decoded, because a state can
+    /// contain a long log.
     struct EncodedState
     {
         describe::ShapePtr shape{}; ///< nullptr unless the member is up
-        std::size_t part = 0; ///< of the cursor
-        mutable std::vector<std::size_t> begins{0}; ///< of the first fields
+        std::size_t part = 0; ///< an index into the cursor's parts
+        mutable std::vector<std::size_t> begins{0}; ///< the offsets of the fields located so far
     };
 
     [[nodiscard]] EncodedState stateOf(const Cursor::NodePart& part, EventId id) const
@@ -381,7 +387,7 @@ FileStates::~FileStates() = default;
 
 const FileStates::Segment* FileStates::segmentAt(EventId id) const
 {
-    // The state before the first event is in the first event's block.
+    // The state before the first event is stored in the block of the first event.
     const auto requested = std::max(id, EventId(1));
     const auto after = std::upper_bound(
         m_segments.begin(), m_segments.end(), requested,
@@ -483,7 +489,7 @@ void FileStates::visitFields(std::span<const EventId> events,
     }
 }
 
-/// Passes what a cursor reads on to a recorder.
+/// Forwards the changes that a cursor reads to a recorder.
 class FileStates::ChangeForwarder
 {
 public:
@@ -526,7 +532,8 @@ public:
     }
 
 private:
-    /// Where the state that the recorder has came from. A damaged file can name a node twice.
+    /// Locates the state that was last reported to the recorder for a node. The part's index is
+    /// needed because a damaged file can have two parts for one node.
     struct ReportedState
     {
         std::size_t partIndex = 0;
@@ -599,8 +606,10 @@ private:
     const FileStates& m_states;
     Cursor& m_cursor;
     StateRecorder& m_recorder;
-    bool m_readsStates; ///< a file needs only the pieces
-    const FieldFilter* m_chooser; ///< if the states are large
+    /// False for a StateEncoder, which needs only the pieces of a patch.
+    bool m_readsStates;
+    /// Set if the states are large and the recorder wants only some fields.
+    const FieldFilter* m_chooser;
     std::map<describe::ShapePtr, describe::ShapePtr> m_chosen;
     Bytes m_scratch;
     std::map<NodeId, ReportedState> m_reported;
@@ -614,7 +623,7 @@ void FileStates::replayChanges(EventId first, EventId last, StateRecorder& recor
     for (auto number = first.value - 1; number <= last.value;) {
         const auto* segment = segmentAt(EventId(number));
         if (segment == nullptr) {
-            ++number; // unknown in this range
+            ++number; // the file has no states for this event
             continue;
         }
         Cursor cursor(*m_trace, segment);

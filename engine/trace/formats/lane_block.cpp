@@ -51,7 +51,7 @@ std::shared_ptr<LaneTrack> decodeLanes(BytesView bytes, EventId last)
         const auto lastTone = static_cast<std::uint8_t>(describe::Tone::Bad);
         change.event = EventId(event);
         change.life = static_cast<Life>(life);
-        // A tone of a newer build is unknown here.
+        // A tone that a newer build has added is read as neutral.
         change.tone =
             tone <= lastTone ? static_cast<describe::Tone>(tone) : describe::Tone::Neutral;
         change.role = static_cast<std::uint16_t>(role);

@@ -24,7 +24,8 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-/// Cards of earlier releases name the replies that report a failure only in their episodes.
+/// Derives the failure replies from the card's episode rows. Cards of earlier releases have no
+/// separate list of failures.
 std::vector<node::WordsCard> failuresOfEpisodes(const RunInfo& about)
 {
     std::vector<node::WordsCard> failures;
@@ -39,14 +40,14 @@ std::vector<node::WordsCard> failuresOfEpisodes(const RunInfo& about)
     return failures;
 }
 
-/// Far above what the longest trace takes.
+/// The max size of a file, far above the size of the longest trace.
 constexpr std::uint64_t largestFile = std::uint64_t{16} << 30U;
 
 /// A position where the expected block is missing.
 struct MissingBlock
 {
     std::size_t offset = 0;
-    bool fileEnds = false; ///< the file ends within the block
+    bool fileEnds = false; ///< true if the file ends within the block
     std::optional<BlockHeader> header; ///< set if at least the header is valid
 };
 
@@ -54,7 +55,7 @@ struct BlockScan
 {
     std::vector<Block> blocks;
     std::vector<MissingBlock> holes;
-    bool ended = false; ///< the End block was reached
+    bool ended = false; ///< true if the End block was reached
 };
 
 std::optional<std::size_t> nextBlock(BytesView file, std::size_t from)
@@ -68,7 +69,7 @@ std::optional<std::size_t> nextBlock(BytesView file, std::size_t from)
     return std::nullopt;
 }
 
-/// Finds all blocks. After a damaged one it searches for the next block mark.
+/// Finds all blocks. After a damaged header, searches for the magic bytes of the next block.
 BlockScan scan(BytesView file)
 {
     BlockScan found;
@@ -139,7 +140,7 @@ std::optional<std::string> refusal(BytesView file)
     return std::nullopt;
 }
 
-/// "1,234,567"
+/// Formats a number with thousands separators, such as "1,234,567".
 std::string grouped(std::uint64_t number)
 {
     auto digits = std::to_string(number);
@@ -170,12 +171,12 @@ public:
         for (const auto& member : about->about.members) {
             m_members.insert(member.id);
         }
-        // A file of an earlier release says nothing about pictures.
+        // A file of an earlier release has no pictures, so take them from the built-in protocol.
         auto& card = about->about.card;
         if (const auto* protocol = node::findProtocol(card.id);
             protocol != nullptr && card.pictures.empty()) {
             card.pictures = protocol->card().pictures;
-            card.pictures.waits.clear(); // it has no marks either
+            card.pictures.waits.clear(); // such a file has no marks either
             card.pictures.algorithm.clear();
         } else if (protocol != nullptr && card.pictures.failures.empty()) {
             card.pictures.failures = protocol->card().pictures.failures;
@@ -226,7 +227,7 @@ private:
         m_shapes = std::make_shared<const std::vector<describe::ShapePtr>>(table.shapes());
     }
 
-    /// False when it was cancelled.
+    /// Reads all blocks. Returns false if cancelled.
     bool takeBlocks()
     {
         const Block* payloads = nullptr;
@@ -279,7 +280,7 @@ private:
                 m_end = readEnd(block);
                 break;
             default:
-                break; // a newer build has added this kind
+                break; // skip a block kind that a newer build has added
             }
             if (!sound) {
                 m_scan.holes.push_back({block.offset, false, block.header});
@@ -312,7 +313,8 @@ private:
             return false;
         }
         const auto table = describe::ShapeTable::decode(*raw);
-        // Numbers keep their meaning, so a table can only grow.
+        // Existing type numbers keep their meaning, so a new table cannot be smaller than the
+        // previous table.
         if (!table || table->shapes().size() < m_shapes->size()) {
             return false;
         }
@@ -330,7 +332,8 @@ private:
         if (header.first.value != size + 1 || header.count == 0
             || header.count > Trace::maxEvents - size) {
             m_eventsEnd = true;
-            return true; // the earlier damage is reported
+            // Events are missing before this block, and that damage is reported separately.
+            return true;
         }
         EventContext context;
         context.file = m_file;
@@ -344,8 +347,8 @@ private:
         return decoded;
     }
 
-    /// Limits the number of nodes; otherwise a small file could create a lane with every byte.
-    /// Clients of real nodes have random numbers, so only their count is limited.
+    /// Returns true if the node id is acceptable. Without a limit, a small file could create a lane
+    /// with every byte. Clients of real nodes have random ids, so only their count is limited.
     bool knows(NodeId node)
     {
         constexpr std::uint32_t maximum = 4096;
@@ -375,7 +378,8 @@ private:
         }
     }
 
-    /// By the last event of a block of states: that of the blocks which continue it.
+    /// Maps the last event of a block of states to the last event of the MoreStates blocks that
+    /// continue it.
     std::map<EventId, EventId> continuations() const
     {
         std::map<EventId, EventId> ends;
@@ -456,7 +460,7 @@ private:
     BlockScan m_scan;
     LoadedTrace m_opened;
     std::set<NodeId> m_members;
-    std::set<NodeId> m_clients; ///< clients with random numbers so far
+    std::set<NodeId> m_clients; ///< the clients with random ids seen so far
     std::shared_ptr<const std::vector<describe::ShapePtr>> m_shapes;
     std::vector<FileStates::Segment> m_segments;
     std::optional<Bytes> m_lanes;
@@ -520,7 +524,8 @@ Result<LoadedTrace> openLightcone(const std::string& path, const Progress& progr
     if (!source) {
         return source.error();
     }
-    // The header comes first: any other file may be larger than the memory.
+    // Check the header before reading the rest, because a file of another format may be larger than
+    // the memory.
     const auto begin =
         readBytes(source->in, 0, std::min<std::uint64_t>(source->size, preambleSize));
     if (const auto why = begin ? refusal(*begin) : std::optional<std::string>("cannot be read")) {

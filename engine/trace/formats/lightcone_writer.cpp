@@ -74,7 +74,7 @@ public:
         flush(last);
         m_states.finish(last);
         putStates();
-        // A reader takes the last of these blocks.
+        // Write all lanes again if they have changed. A reader uses only the last Lanes block.
         if (const auto changes = m_trace->lanes().size();
             std::exchange(m_lanes, changes) != changes) {
             putBlock(BlockKind::Lanes, EventId(1), static_cast<std::uint32_t>(last.value),
@@ -183,7 +183,8 @@ private:
     StateEncoder m_states;
     TraceHasher m_hasher;
     EventId m_taken{};
-    std::uint64_t m_lanes = 0; ///< how many changes of lanes the trace had when they were written
+    /// The number of lane changes at the last Lanes block.
+    std::uint64_t m_lanes = 0;
     std::uint64_t m_offset = 0;
     std::uint64_t m_blocks = 0;
     Bytes m_index;

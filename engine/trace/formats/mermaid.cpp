@@ -14,12 +14,12 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-/// Whether Mermaid would act on a word that begins here, also in the middle of a text.
+/// Returns true if `rest` begins with a word that Mermaid interprets even inside a text.
 bool beginsMermaidWord(std::string_view rest, bool isFirst)
 {
     constexpr std::array<std::string_view, 3> wraps{":", "wrap:", "nowrap:"};
-    // After "style" and "classDef", Mermaid takes an entity for a colour and drops its semicolon.
-    // It breaks the line at a backslash with an n.
+    // After "style" and "classDef", Mermaid mistakes an entity for a colour and drops its
+    // semicolon. It also treats a backslash followed by "n" as a line break.
     return rest.starts_with("style") || rest.starts_with("classDef") || rest.starts_with("\\n")
         || (isFirst
             && std::ranges::any_of(wraps, [&](auto word) { return rest.starts_with(word); }));
@@ -47,7 +47,8 @@ public:
         for (std::uint32_t i = 1; i <= about.clients.size(); ++i) {
             declare(clientId(i), "actor");
         }
-        // Nodes that the plan does not name must also be declared before the first line.
+        // Nodes that are not listed as members or clients must also be declared before the first
+        // line.
         for (const auto node : m_index.nodes()) {
             declare(node, isClient(node) ? "actor" : "participant");
         }
@@ -130,7 +131,8 @@ private:
             return;
         case Kind::Send: {
             noteLogLine(event);
-            // A message is shown where it ends, if that is part of the excerpt.
+            // A message is drawn at its Deliver or Drop event. Draw it here only if the exported
+            // range has no such event.
             const auto end = m_index.endOf(id);
             if (!end || end > m_excerpt->last) {
                 arrow(event.node, "-)", event.peer,
@@ -168,8 +170,8 @@ private:
 
 std::string mermaidText(const std::string& given)
 {
-    // $$ begins a formula, & an entity and ` Markdown. The last two stand for entities while
-    // Mermaid draws.
+    // Escape the characters that Mermaid interprets: $$ begins a formula, & an entity and `
+    // Markdown. Mermaid uses U+FB02 and U+00B6 internally as placeholders for entities.
     constexpr std::u32string_view marks = U"#;%$&`\uFB02\u00B6";
     const auto text = describe::asUtf8(given);
     std::string_view rest = text;
@@ -184,7 +186,8 @@ std::string mermaidText(const std::string& given)
                    || beginsMermaidWord(rest, isFirst)) {
             out += fmt::format("#{};", static_cast<std::uint32_t>(point));
         } else if (point == 0xFFFE || point == 0xFFFF) {
-            out += describe::replacementCharacter; // Mermaid draws XML, which forbids them
+            // Mermaid renders XML, which forbids these two code points.
+            out += describe::replacementCharacter;
         } else {
             out += describe::printable(bytes);
         }

@@ -14,7 +14,7 @@ Instant instantOf(const Trace& trace, EventId id)
     return id && id.value <= trace.size() ? trace[id].at : Instant{};
 }
 
-/// A file can contain any instant, so sums wrap instead of being undefined.
+/// Adds with wraparound. A file can contain any instant, and signed overflow would be undefined.
 Instant add(Instant instant, std::int64_t nanoseconds)
 {
     const auto sum = static_cast<std::uint64_t>(instant.time_since_epoch().count())
@@ -22,8 +22,8 @@ Instant add(Instant instant, std::int64_t nanoseconds)
     return Instant(Duration(static_cast<std::int64_t>(sum)));
 }
 
-/// How far a clock with this rate has drifted since the run began. The stored offset excludes it,
-/// so that it is correct between two steps.
+/// Returns how far a clock with this rate has drifted since the run began. The stored offset
+/// excludes this drift, so that it stays valid between two steps.
 std::int64_t drifted(double rate, Instant now)
 {
     const auto nanoseconds = (rate - 1.0) * static_cast<double>(now.time_since_epoch().count());

@@ -44,12 +44,13 @@ struct Hunk
     std::size_t insert = 0;
 };
 
-constexpr std::size_t sure = 12; ///< this many equal bytes are no coincidence
+/// This many equal bytes are taken as a real match, not a coincidence.
+constexpr std::size_t sure = 12;
 constexpr std::size_t nearby = 24;
 constexpr std::size_t farOff = 256;
 
-/// The smallest edit after which both continue alike: a changed number, an added or a removed
-/// element. Nothing if there is none nearby.
+/// Returns the smallest edit after which `before` and `after` match again, such as a changed number
+/// or an added or removed element. Returns nullopt if they do not match again nearby.
 std::optional<Hunk> smallEdit(BytesView before, BytesView after)
 {
     const auto alike = [&](std::size_t skip, std::size_t insert) {
@@ -124,7 +125,9 @@ private:
     void write(std::size_t skip, BytesView insert)
     {
         if (m_left > 0) {
-            if (insert.size() > m_patch->capacity()) { // or the next byte would double it
+            if (insert.size() > m_patch->capacity()) {
+                // Reserve some spare capacity, or appending the next byte would double the large
+                // buffer.
                 m_patch->reserve(m_patch->size() + insert.size() + insert.size() / 16 + farOff);
             }
             m_writer.varint(m_copy);
@@ -136,7 +139,9 @@ private:
 
     Bytes* m_patch;
     ByteWriter m_writer;
-    std::size_t m_left; ///< a reader stops when the result is complete
+    /// The number of bytes of the result that remain to be written. A reader stops once the result
+    /// is complete, so the writer must stop too.
+    std::size_t m_left;
     std::size_t m_copy = 0;
     bool m_differs = false;
 };
@@ -187,7 +192,7 @@ BytesView PatchedBytes::view()
     return inBuffer();
 }
 
-/// Returns the size of the result.
+/// Parses the patch into m_pieces, and returns the size of the patched bytes.
 std::size_t PatchedBytes::readPieces(ByteReader& patch)
 {
     m_pieces.assign(1, {});
@@ -226,7 +231,7 @@ std::size_t PatchedBytes::apply(ByteReader& patch)
     }
     if (m_rope) {
         std::size_t made = 0;
-        std::size_t passed = 0; // of the old bytes
+        std::size_t passed = 0; // the offset reached in the old bytes
         for (const auto& piece : m_pieces) {
             m_rope->replace(made, piece.from - passed, piece.fresh);
             made += piece.fresh.size() + piece.size;
@@ -256,7 +261,7 @@ void PatchedBytes::moveAround(const describe::Piece& stays)
     auto place = m_begin + stays.from;
     m_size = m_around.size() + stays.size;
     if (front > place || place + stays.size + back > m_buffer.size()) {
-        const auto room = m_size / 4 + 64; // on each side
+        const auto room = m_size / 4 + 64; // the spare bytes on each side
         Bytes larger(m_size + 2 * room, '\0');
         m_buffer.copy(larger.data() + room + front, stays.size, place);
         m_buffer.swap(larger);
@@ -275,10 +280,11 @@ void tailOf(const PatchedBytes& bytes, std::size_t oldBegin, std::size_t newBegi
         maximum += piece.fresh.size();
     }
     fresh.clear();
-    fresh.reserve(maximum); // so that the views stay valid
+    // Prevent reallocation, so that the views into `fresh` stay valid.
+    fresh.reserve(maximum);
     tail.clear();
     Bytes scratch;
-    std::size_t at = 0; // in the new version
+    std::size_t at = 0; // the offset in the new version
     auto reported = newBegin;
     const auto freshUpTo = [&](std::size_t end) {
         const auto begin = fresh.size();

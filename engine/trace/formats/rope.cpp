@@ -8,7 +8,8 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-constexpr std::size_t ropeChunk = std::size_t{32} << 10; ///< a chunk may grow to twice this
+/// A chunk may grow to twice this size before it is split.
+constexpr std::size_t ropeChunk = std::size_t{32} << 10;
 
 } // namespace
 
@@ -51,7 +52,8 @@ void Rope::replaceIn(std::size_t chunk, std::size_t from, std::size_t size, Byte
 {
     auto& bytes = m_chunks[chunk];
     if (const auto needed = bytes.size() - size + with.size(); needed > bytes.capacity()) {
-        Bytes larger; // a string would double its memory
+        // Grow by an eighth, because a string would double its capacity.
+        Bytes larger;
         larger.reserve(needed + needed / 8);
         bytes.swap(larger.append(bytes));
     }

@@ -16,12 +16,12 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-/// ShiViz reads the first two lines of a file as an expression and a delimiter. Empty ones stand
-/// for its default expression, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`, and for a single run.
-/// In pasted text it ignores them.
+/// ShiViz reads the first two lines of a file as a regular expression and a run delimiter. Empty
+/// lines select its default expression, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`, and a single
+/// run. In pasted text, ShiViz ignores the empty lines.
 constexpr std::string_view opening = "\n\n";
 
-/// What `\s` matches in JavaScript.
+/// Returns true if `\s` matches the code point in JavaScript.
 bool isScriptBlank(char32_t point)
 {
     constexpr std::u32string_view others = U" \t\u00A0\u1680\u202F\u205F\u3000\uFEFF";
@@ -29,7 +29,8 @@ bool isScriptBlank(char32_t point)
         || others.find(point) != std::u32string_view::npos;
 }
 
-/// ShiViz takes the text before the first blank as a host's name.
+/// Returns the name with its whitespace replaced, because ShiViz ends a host's name at the first
+/// space.
 std::string host(const std::string& name)
 {
     std::string out;
@@ -46,25 +47,27 @@ std::string oneLine(const std::string& given)
         text += describe::endsLine(point) ? " " : bytes;
     });
     text = describe::printable(text);
-    // ShiViz would read "lets {n5} catch up" as a host and its clock.
+    // Double the first space if a brace follows it. ShiViz would otherwise read "lets {n5} catch
+    // up" as a host and its clock.
     if (const auto blank = text.find(" {"); blank != std::string::npos && blank == text.find(' ')) {
         text.insert(blank, " ");
     }
     return text;
 }
 
-/// ShiViz expects each host to count 1, 2, 3 …, so clocks count written events only.
+/// Counts the exported events of each node. ShiViz expects each host's clock to count 1, 2, 3 …, so
+/// the clocks must skip the events that are not exported.
 class WrittenEventCounts
 {
 public:
-    /// The node's next event is written or left out.
+    /// Records whether the node's next event is written or left out.
     void add(NodeId node, bool written)
     {
         auto& counts = m_written[node];
         counts.push_back((counts.empty() ? 0 : counts.back()) + (written ? 1 : 0));
     }
 
-    /// How many of the node's first `known` events are written.
+    /// Returns how many of the node's first `known` events are written.
     [[nodiscard]] std::uint32_t of(NodeId node, std::uint32_t known) const
     {
         const auto found = m_written.find(node);

@@ -12,7 +12,8 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-/// Of all states together. Beyond that, blocks continue each other.
+/// If all states together exceed this size, most blocks omit the keyframe and continue the previous
+/// block.
 constexpr std::size_t maxRepeatedBytes = std::size_t{4} << 20;
 
 } // namespace
@@ -75,7 +76,8 @@ void StateEncoder::writeKeyframe()
             writer.zigzag((*note.due - (*m_trace)[message].at).count());
         }
     }
-    // Larger states are repeated more rarely, so that they cost each event the same.
+    // A larger keyframe gets a longer block, so that the cost of keyframes per event stays
+    // constant.
     m_length = std::max<std::uint64_t>(defaultBlockEvents, m_block.size() / 8);
 }
 
@@ -96,7 +98,8 @@ void StateEncoder::begin(EventId id)
 
 void StateEncoder::finishBlock(EventId last)
 {
-    constexpr auto maxPatched = std::uint64_t{128} << 20; // in a block of the kind States
+    // A block whose patched buffers add up to more than this is written as LargeStates.
+    constexpr auto maxPatched = std::uint64_t{128} << 20;
     const auto kind = m_continues ? BlockKind::MoreStates
         : m_patched > maxPatched  ? BlockKind::LargeStates
                                   : BlockKind::States;
@@ -196,7 +199,9 @@ void StateEncoder::recordMachine(EventId id, const NodeState& node, const descri
     const auto before = m_block.size();
     write(id, part, node, shape, part.changes->next(state));
     if (m_block.size() > before + maxRepeatedBytes) {
-        part.changes->next(state); // nothing has changed, so it frees its last result
+        // Call next() again with the unchanged state, so that the encoder frees its large previous
+        // result.
+        part.changes->next(state);
     }
 }
 
@@ -206,7 +211,8 @@ void StateEncoder::write(EventId id, NodePart& part, const NodeState& node,
     m_scratch.clear();
     const auto now = id ? (*m_trace)[id].at : Instant{};
     const bool isNew = part.bytes.size() == 0;
-    const bool isApart = !isNew && state.front().fresh.size() > maxRepeatedBytes; // saves a copy
+    // A large state stays a separate piece, which avoids copying it into m_scratch.
+    const bool isApart = !isNew && state.front().fresh.size() > maxRepeatedBytes;
     const auto fresh = isApart ? BytesView() : state.front().fresh;
     encodeNode(node, now, *m_trace, shape ? m_shapes->add(shape) + 1 : 0, fresh, m_scratch);
     const auto oldBegin = std::exchange(part.stateBegin, m_scratch.size() - fresh.size());

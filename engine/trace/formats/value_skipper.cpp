@@ -78,7 +78,8 @@ std::optional<std::size_t> ValueSkipper::endOfElements(const describe::Shape& sh
                 break;
             }
         }
-        if (span.elements == 0) { // a long element, such as a snapshot
+        if (span.elements == 0) {
+            // A single element, such as a snapshot, is longer than the bytes that were read.
             auto end = shape.key ? endOf(*shape.key, bytes, from) : from;
             end = end ? endOf(*shape.of, bytes, *end) : end;
             if (!end) {

@@ -25,7 +25,8 @@ std::string ends(const Event& event, const EventTextFormatter& formatter)
     return node + (arrives ? " <- " : " -> ") + formatter.name(event.peer);
 }
 
-/// For an imported event: what its line says, and where that is.
+/// Returns the text, file and line number of the log line behind an imported event, or an empty
+/// string for other events.
 std::string evidenceOf(const Trace& trace, const Event& event)
 {
     const auto logged = logSourceOf(event);

@@ -14,7 +14,8 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-/// The enumerator with that number, or the number if there is none.
+/// Returns the name of the enumerator with this number, or the number if there is no such
+/// enumerator.
 template <class Enum>
 std::string named(std::uint8_t detail)
 {
@@ -23,7 +24,7 @@ std::string named(std::uint8_t detail)
                                              : std::to_string(detail);
 }
 
-/// The content of an imported message, without the field that says where it comes from.
+/// Returns the content of an imported message without the field that identifies its log line.
 describe::Value withoutLogged(const describe::Value& value)
 {
     if (!carriesLogged(*value.shape())) {
@@ -99,7 +100,8 @@ std::string EventTextFormatter::payloadText(const Event& event) const
 
 bool EventTextFormatter::isText(const Event& event)
 {
-    // An Explanation begins with the text that other violations have.
+    // An Explanation payload counts as text, because it begins with the same `text` field as other
+    // violations.
     return event.payload
         && (event.payload->shape()->name == describe::shapeOf<node::Text>()->name
             || (event.kind == Kind::Violation && event.payload->name() == "Explanation"));
@@ -165,7 +167,8 @@ std::string EventTextFormatter::describeOtherEvent(const Event& event) const
     case Kind::Link:
         return fmt::format("link to {} changes: {}", name(event.peer), what);
     case Kind::Expect:
-        // Exports keep the words of detail(), because importers read them back.
+        // This sentence uses other words than detail(). The words of detail() cannot change,
+        // because importers parse them.
         return fmt::format("expectation {}: {}",
                            event.detail == notCheckedDetail ? "not checked"
                                : event.detail == 1          ? "passed"

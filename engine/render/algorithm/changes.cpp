@@ -15,8 +15,8 @@ namespace {
 
 constexpr std::size_t maxChangesOfField = 3;
 
-/// Returns a measured number with at most three digits and decimals, and nullopt for any other
-/// value.
+/// Formats a real number, duration or instant with about three significant digits. Returns nullopt
+/// for any other value.
 std::optional<std::string> roundedText(const describe::Value& value)
 {
     using describe::ShapeKind;
@@ -60,7 +60,8 @@ bool isPlainValue(const describe::Value& value)
     return !value.held().exists() || value.held().kind() <= describe::ShapeKind::Optional;
 }
 
-/// "[n1, n3]". Empty for anything but a short list or set of plain values.
+/// Formats a short list or set of plain values, such as "[n1, n3]". Returns an empty string for any
+/// other value.
 std::string wholeList(const describe::Value& list, const trace::RunInfo& about,
                       const Vocabulary& vocabulary)
 {
@@ -83,7 +84,8 @@ std::string wholeList(const describe::Value& list, const trace::RunInfo& about,
     return "[" + text + "]";
 }
 
-/// Of many changes in one element, those of its enumerations say most: "running → compensating".
+/// Selects the changes to show. If many changes all belong to one element, only the changes of its
+/// enum fields are kept, because they say most. An example is "running → compensating".
 std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
 {
     const auto elementOf = [](std::string_view path) { return trace::takeUpTo(path, "."); };
@@ -136,7 +138,9 @@ std::vector<FieldText> fieldsOf(const describe::Value& value, const describe::Va
     return texts;
 }
 
-/// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
+/// Rewrites a path from diff() for display. Node IDs that are map keys become node names. List
+/// positions are left out, because diff() counts them from 0, and they would be mistaken for log
+/// indexes.
 std::string readablePath(const describe::Value& field, std::string_view path,
                          const trace::RunInfo& about)
 {

@@ -119,7 +119,9 @@ private:
     using Link = ExplanationText::LinkKind;
     using EventKind = trace::Kind;
 
-    /// The places have names, so that no other text fits these as templates.
+    /// Translates a text and fills in its placeholders, such as "{node}". The placeholders are
+    /// named, because translate() would treat a text with "{}" as a pattern that unrelated texts
+    /// could match.
     [[nodiscard]] std::string say(std::string_view text,
                                   const std::map<std::string_view, std::string>& values = {}) const
     {
@@ -199,7 +201,8 @@ private:
         return {&m_before, &m_after};
     }
 
-    /// A change of the role has the words of the pictures, where these tell the two apart.
+    /// If the changed field is the node's role, rewrites the change with the role names that the
+    /// pictures show. The text stays as it is if the old and the new role have the same name there.
     void nameRoles(ExplanationText::Line& change, NodeId id) const
     {
         const auto nameIn = [&](const describe::Value& state) {
@@ -218,7 +221,8 @@ private:
         }
     }
 
-    /// States are costly, and few sentences need them.
+    /// Returns the rule's sentence for this step. Loading the node's states is expensive and few
+    /// templates need them, so the first attempt fills the template without states.
     std::string ruleTextOf(EventId step, const StepRule& rule)
     {
         auto reported =
@@ -230,7 +234,7 @@ private:
         return reported.text.empty() ? m_vocabulary.translate(rule.row->text) : reported.text;
     }
 
-    /// The first sentence without its full stop, and the others.
+    /// Splits a text into its first sentence, without the full stop, and the remaining sentences.
     static std::pair<std::string, std::string> titleAndRest(const std::string& reported)
     {
         const auto padded = reported + " ";
@@ -240,7 +244,8 @@ private:
                 reported.substr(std::min(end + stop.size(), reported.size()))};
     }
 
-    /// What a step did by one rule. Without a rule, its reason or its first note tells it.
+    /// Returns a line that describes what the step did under the given rule. If `rule` is nullptr,
+    /// the line shows the step's trigger, with its reason or else its first note.
     ExplanationText::Line deedOf(Part part, EventId step, const StepRule* rule)
     {
         if (rule != nullptr) {
@@ -276,7 +281,8 @@ private:
                 ground.evidence};
     }
 
-    /// An account tells each background once.
+    /// Appends the root cause of the line's step, unless this explanation already mentions that
+    /// cause.
     ExplanationText::Line withRootCause(ExplanationText::Line deed)
     {
         if (const auto ground = rootCauseOf(deed.event).head; m_rootCauses.insert(ground).second) {
@@ -285,7 +291,8 @@ private:
         return deed;
     }
 
-    /// The node's newest pauses and crashes that touch the time between these events.
+    /// Returns lines for the node's latest pauses and crashes that overlap the interval from
+    /// `since` to `now`.
     [[nodiscard]] std::vector<ExplanationText::Line> stopsOf(Part part, NodeId id, EventId since,
                                                              EventId now) const
     {
@@ -316,7 +323,8 @@ private:
         return lines;
     }
 
-    /// Those of a step's node while its timer ran or its message travelled.
+    /// Adds the pauses and crashes that the step's node had while the step's timer was running or
+    /// its message was in flight.
     void addStops(Part part, EventId step)
     {
         const auto& event = m_trace[step];
@@ -331,8 +339,8 @@ private:
         add(withRootCause(deedOf(part, step, mainRuleOf(rules))));
     }
 
-    /// Nobody knows which of a step's rules changed the role or sent a message, so this tells all,
-    /// those of the core first.
+    /// Describes all rules of the step, the core rules first. The trace does not record which of
+    /// the rules changed the role or sent a message, so no rule can be left out.
     void addWholeDeed(Part part, EventId step)
     {
         auto rules = rulesOfStep(m_trace, step);
@@ -344,7 +352,8 @@ private:
         add(withRootCause(std::move(line)));
     }
 
-    /// Each rule once, with how often it repeats. The housekeeping at the end has only its titles.
+    /// Returns a text for each distinct rule of the step, with its number of repetitions. The rules
+    /// after the main rule are housekeeping, and get only their first sentence.
     std::vector<std::string> sentencesOf(EventId step, const std::vector<StepRule>& rules,
                                          const StepRule* except)
     {
@@ -401,9 +410,10 @@ private:
         }
     }
 
-    /// What went wrong while a timer ran, between its node and those with which the step that set
-    /// it dealt. These are facts beside the timer; none is claimed as its cause. A ground names the
-    /// losses that mattered, so the others are then left out.
+    /// Adds the crashes, pauses and message losses that happened while a timer was running. Only
+    /// the peers of the step that set the timer are considered. These faults are not claimed to be
+    /// the cause of the timeout. If the step has a root cause (`hasGround`), that cause already
+    /// names the relevant losses, so no losses are listed here.
     void addDisruptions(EventId set, EventId fired, bool hasGround)
     {
         constexpr std::size_t maxReported = 3;
@@ -436,7 +446,8 @@ private:
                      id});
             }
         });
-        // A node that was paused before loses no message, so no event of that time shows it.
+        // A peer may have been paused before the timer was set. A pause drops no messages, so the
+        // loop above finds no event for that peer.
         const auto& lanes = m_trace.lanes();
         partners.erase(own);
         for (auto i = lanes.firstIndexAfter(fired); !hasGround && i > 0 && !partners.empty(); --i) {
@@ -453,7 +464,7 @@ private:
         }
     }
 
-    /// Messages with the same words share a line.
+    /// Adds the step's disk writes and sent messages. Messages with the same label share one line.
     void addEffects(Part part, EventId step)
     {
         constexpr std::size_t maxReported = 4;
@@ -592,7 +603,8 @@ private:
                                            : "The message is still in flight.";
     }
 
-    /// None while it has the role with which it first started.
+    /// Returns the step in which the node took its current role. Returns no event if the node still
+    /// has the role with which it first started.
     [[nodiscard]] EventId roleStepOf(NodeId id, EventId now) const
     {
         const auto& lanes = m_trace.lanes();
@@ -613,7 +625,8 @@ private:
         if (!isReported) {
             return {};
         }
-        // A backend or a service has always been one.
+        // A fixed role, such as backend or service, comes from the configuration and not from a
+        // step.
         auto look = *first;
         look.epoch = 0;
         const auto member = std::ranges::find(m_about.members, id, &node::Member::id);

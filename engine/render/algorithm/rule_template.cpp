@@ -32,7 +32,8 @@ struct PlaceholderResolver
                                            : scope.textAt(path);
     }
 
-    /// A step's writes follow it at once, between its other effects.
+    /// Looks up the path in the step's disk writes. The writes are among the step's effects, which
+    /// directly follow the step in the trace.
     [[nodiscard]] std::optional<std::string> inWrites(std::string_view path) const
     {
         for (EventId effect(id.value + 1);
@@ -101,7 +102,8 @@ FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& t
     constexpr std::size_t longest = 1000;
     const PlaceholderResolver places{trace,  trace.about(), id,        trace[id],
                                      values, states,        vocabulary};
-    // Translated first, so that people's values cannot make another template fit.
+    // Translate before filling in the values. Otherwise a user's value could make the text match a
+    // different translation pattern.
     const auto pattern = vocabulary.translate(reported.substr(0, longest));
     FilledTemplate made;
     for (std::string_view rest = pattern; !rest.empty() && made.text.size() < longest;) {

@@ -6,7 +6,7 @@
 namespace lightcone::render {
 namespace {
 
-/// The first event that shows a fault; none if there is none up to `now`.
+/// Returns the first crash, pause, cut or message loss up to `now`, or no event if there is none.
 EventId firstTrouble(const trace::Trace& trace, EventId now)
 {
     for (EventId id(1); id <= now; ++id.value) {

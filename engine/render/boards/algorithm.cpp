@@ -70,8 +70,9 @@ private:
         return m_context.trace != nullptr && m_context.trace->marks().rules().size() > 0;
     }
 
-    /// A client follows no rules, so selecting one narrows nothing. Within a request, the newest
-    /// step of the cluster may belong to another request.
+    /// Returns the step whose rules are highlighted. A selected client is ignored, because clients
+    /// follow no rules. If a request is focused, only its events are searched, because the
+    /// cluster's newest step may belong to another request.
     [[nodiscard]] EventId selectedStep() const
     {
         const auto& options = m_context.options;
@@ -112,8 +113,9 @@ private:
         return step;
     }
 
-    /// Shows the most that fits: the core, or the lit rules with the others of the main one's
-    /// group, or the lit rules alone.
+    /// Chooses the rows to show. Takes the first of three layouts that shows all highlighted rules:
+    /// the core groups, the highlighted rules plus the main rule's group, or only the highlighted
+    /// rules.
     void arrange()
     {
         const auto show = [&](const auto& isOpen) {
@@ -146,8 +148,9 @@ private:
         }
     }
 
-    /// Folds groups of the core, from the last one and the main rule's at the end, until each of
-    /// them has at least its title on the page. Without controls, nobody could open them again.
+    /// Folds core groups until at least the title of each core group fits on the page. Folding
+    /// starts with the last group, and the main rule's group is folded last. A picture without
+    /// controls folds nothing, because the user could not unfold a group again.
     void foldToFit()
     {
         std::vector<std::size_t> titles;
@@ -205,7 +208,7 @@ private:
         }
     }
 
-    /// Does what the reader has asked for since the last drawing.
+    /// Applies the user's fold and scroll requests since the last frame.
     void follow()
     {
         auto& shown = m_view.isShown;
@@ -277,7 +280,8 @@ private:
         return m_texts[row];
     }
 
-    /// Of the opened rule.
+    /// Returns the wrapped text of the opened rule's purpose and source. Only this one text is
+    /// cached.
     const Lines& purposeOf(const node::RuleCard& rule)
     {
         if (m_purpose.empty()) {
@@ -305,7 +309,8 @@ private:
                         m_context.body.height);
     }
 
-    /// By row; empty for those that are folded or do not fit.
+    /// Returns a rectangle for each row when the page starts at row `first`. The rectangle is empty
+    /// if the row is folded or does not fit.
     std::vector<Rect> rowRectsFrom(std::size_t first)
     {
         const auto& body = m_context.body;
@@ -400,7 +405,8 @@ private:
         }
     }
 
-    /// A link that leads nowhere keeps its place, so that the others stay under the pointer.
+    /// Adds the links below a rule, such as "Next use". A link without a target is greyed out and
+    /// not removed, so that the other links do not move away from the mouse pointer.
     void addLinks(std::size_t row, Point at)
     {
         if (m_context.algorithm == nullptr || m_context.isQuestionOpen()) {

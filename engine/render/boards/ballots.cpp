@@ -18,7 +18,7 @@ constexpr double ballotGap = 9;
 constexpr double minBallotWidth = 80;
 constexpr double learnedWidth = 62;
 
-/// The acceptors, and which groups of them are enough.
+/// The acceptors, and the sets of acceptors that are quorums for phase 1 and phase 2.
 class BallotQuorums
 {
 public:
@@ -51,14 +51,17 @@ public:
     std::vector<NodeId> acceptors{};
     std::uint64_t promises = 1;
     std::uint64_t acceptances = 1;
-    std::uint64_t columns = 0; ///< of a grid, which needs a row to promise and a column to accept
+    /// The number of columns of a grid quorum system, or 0. In a grid, a whole row must promise and
+    /// a whole column must accept.
+    std::uint64_t columns = 0;
 
     [[nodiscard]] bool accepts(NodeId node) const
     {
         return std::ranges::find(acceptors, node) != acceptors.end();
     }
 
-    /// Those of the nodes that are enough for phase 1 or 2; empty if they are too few.
+    /// Returns the subset of `nodes` that forms a quorum for phase 1 (if `promising`) or phase 2.
+    /// Returns an empty set if the nodes contain no quorum.
     [[nodiscard]] std::set<NodeId> among(const std::set<NodeId>& nodes, bool promising) const
     {
         std::map<std::uint64_t, std::set<NodeId>> lines;
@@ -79,7 +82,8 @@ public:
     }
 };
 
-/// The first for each value; a sound run has at most one.
+/// Returns each chosen value with the first ballot that chose it. A correct run has at most one
+/// chosen value.
 std::vector<ChosenValue> choicesIn(const BallotHistory& history, const BallotQuorums& quorums)
 {
     std::vector<ChosenValue> choices;
@@ -127,7 +131,8 @@ public:
     }
 
 private:
-    /// Where rows must fold, those of the acceptors stay.
+    /// Returns the nodes that get rows. In a large cluster the acceptors come first, so that their
+    /// rows stay visible if other rows are folded.
     [[nodiscard]] std::vector<const trace::NodeState*> rowNodes() const
     {
         auto nodes = m_context.members("rows");
@@ -138,7 +143,9 @@ private:
         return nodes;
     }
 
-    /// Takes the newest ballot, those that chose, the newest proposal, and then the newer ones.
+    /// Selects the ballots that get a column. The order of priority is: the newest ballot, the
+    /// ballots that chose a value, the newest ballot with a proposal, and then the others from new
+    /// to old.
     void layOutColumns()
     {
         const double width = m_rows.right - m_rows.left - learnedWidth - 4;
@@ -216,7 +223,8 @@ private:
         }
     }
 
-    /// Whether the node may have done something in the ballot before the events that were read.
+    /// Returns true if the node's action in this ballot is unknown, because it may have happened
+    /// before the oldest event that was read.
     [[nodiscard]] bool isUntold(const trace::NodeState& node, std::uint64_t ballot) const
     {
         const auto promised = numberIn(m_context.field(node, "epoch", Facet::Epoch));
@@ -230,7 +238,7 @@ private:
                                        [](const AcceptorAction& action) { return !action.event; }));
     }
 
-    /// Leads to the event at which the fields with these meanings last changed.
+    /// Returns a cell source that leads to the event at which the node's field last changed.
     [[nodiscard]] CellSource sourceOf(NodeId node, std::string_view meaning, Facet facet) const
     {
         return {node, [path = std::string(m_context.path(meaning, facet))](const Value& state) {
@@ -272,7 +280,7 @@ private:
         }
     }
 
-    /// One value has one colour in all ballots.
+    /// Returns the colour of a value, which is the same in all ballots.
     [[nodiscard]] ColorRole colorOfValue(const std::string& value) const
     {
         for (const auto& [ballot, round] : m_history.rounds) {
@@ -309,7 +317,7 @@ private:
         }
     }
 
-    /// Parts the rows of a grid of acceptors.
+    /// Draws separator lines between the rows of a grid quorum system.
     void drawGrid()
     {
         std::uint64_t above = 0;
@@ -358,7 +366,8 @@ private:
         }
     }
 
-    /// Says what the newest ballot lacks, or what binds it.
+    /// Adds a caption about the newest ballot, such as "promised by 1, needs 2" or "must propose
+    /// red".
     void tellOfNewest()
     {
         if (m_history.rounds.empty() || m_choices.size() > 1
@@ -435,9 +444,9 @@ private:
     NodeRows m_rows;
     std::vector<ChosenValue> m_choices;
     std::vector<std::uint64_t> m_shown{};
-    std::size_t m_area = 1; ///< for so many ballots
+    std::size_t m_area = 1; ///< the number of ballot columns that fit
     double m_pitch = 0;
-    std::optional<std::string> m_learned{}; ///< by any node
+    std::optional<std::string> m_learned{}; ///< the value that some node has learned
     bool m_hasLost = false;
     bool m_hasUnwritten = false;
 };

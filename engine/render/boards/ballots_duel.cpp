@@ -4,7 +4,7 @@
 #include <array>
 #include <fmt/format.h>
 
-// The view "duel" of the board of ballots: proposers as lines that outbid each other.
+// The "duel" view of the ballots board. Each proposer is a line that rises with its ballots.
 namespace lightcone::render {
 
 namespace {
@@ -20,8 +20,8 @@ struct ProposerBallot
     NodeId proposer{};
 };
 
-/// Both axes are the order of the newest ballots, so each is one step right of the last, and one
-/// step up.
+/// Plots the newest ballots. Both axes show a ballot's rank and not its number, so each ballot is
+/// one step to the right of the previous ballot, and one step above it.
 class BallotDuelChart
 {
 public:
@@ -77,7 +77,8 @@ private:
                 body.y + (body.height - 6) * (1 - share)};
     }
 
-    /// Neither green nor blue, which are often the values.
+    /// Returns a proposer's colour. Green and blue are avoided, because they are often the names of
+    /// the proposed values.
     [[nodiscard]] ColorRole colorOfRival(NodeId rival) const
     {
         static constexpr std::array colors{ColorRole::Strong, ColorRole::Cursor, ColorRole::Owner3,
@@ -105,7 +106,8 @@ private:
                            rivalWidth - 8);
     }
 
-    /// Solid while its ballot is the highest, and dashed from the next one on.
+    /// Draws a proposer's line. The line is solid while the proposer has the highest ballot, and
+    /// dashed after a higher ballot appears.
     void drawLine(NodeId rival)
     {
         const Stroke ahead{colorOfRival(rival), 3};
@@ -207,7 +209,7 @@ private:
 
     BoardContext& m_context;
     const std::vector<ChosenValue>& m_choices;
-    std::vector<ProposerBallot> m_bids{}; ///< the lowest first
+    std::vector<ProposerBallot> m_bids{}; ///< sorted by ascending ballot
     std::set<NodeId> m_rivals{};
     std::optional<std::string> m_chosen{};
 };

@@ -13,11 +13,12 @@ using trace::Kind;
 
 namespace {
 
-// A frame must stay cheap in a long run. The nodes' states fill in for what lies further back.
+// These limits keep a frame cheap in a long run. Older ballots are reconstructed from the nodes'
+// states.
 constexpr std::uint64_t farthestBallotEvent = 6'000;
 constexpr std::size_t maxBallotPayloads = 240;
 
-/// Whether the name is one of "Pledge|Promise".
+/// Returns true if the name is one of the alternatives in `choices`, such as "Pledge|Promise".
 bool isBallotWord(std::string_view name, std::string_view choices)
 {
     while (!choices.empty()) {
@@ -46,7 +47,7 @@ public:
         }
     }
 
-    /// Returns whether to go on.
+    /// Reads one event. Returns false if the scan should stop.
     bool read(EventId id, const trace::Event& event)
     {
         const auto disk = m_disks.find(event.node);
@@ -67,8 +68,8 @@ public:
 private:
     struct Disk
     {
-        std::uint64_t synced = 0; ///< writes up to this event are on it
-        bool crashed = false; ///< later, so the others never arrived
+        std::uint64_t synced = 0; ///< the writes up to this event are durable
+        bool crashed = false; ///< true if a later crash lost the unsynced writes
     };
 
     void readPayload(EventId id, const trace::Event& event, const Disk* disk)
@@ -106,8 +107,9 @@ private:
         round.actions.push_back(std::move(action));
     }
 
-    /// A leader that was replaced has its heartbeats refused, and its proposals for other slots.
-    /// That says nothing of the ballot that it once won.
+    /// Returns true if a refusal concerns the slot that the board shows. A deposed leader also gets
+    /// refusals of its heartbeats and of its proposals for other slots. Those must not appear as
+    /// refusals of the ballot that it once won.
     [[nodiscard]] bool isAboutTheSlot(const trace::Event& refusal) const
     {
         const auto& trace = *m_context.trace;
@@ -123,7 +125,8 @@ private:
                     == nullptr);
     }
 
-    /// The proposal for the board's slot in an acceptance; nullptr if it is about other slots.
+    /// Returns the proposal for the board's slot within an acceptance, or nullptr if the acceptance
+    /// covers only other slots.
     [[nodiscard]] const Value* proposalIn(const Value& acceptance) const
     {
         const auto path = m_context.path("writeEntries");
@@ -147,11 +150,12 @@ private:
     std::size_t m_payloads = 0;
 };
 
-/// Adds what an acceptor's state tells, where the trace has not told it.
+/// Adds the promise and the acceptance in an acceptor's state, unless the events that were read
+/// already show them.
 void addBallotsOfState(const BoardContext& context, const LogRow& log, BallotHistory& history)
 {
     const auto node = log.node->id;
-    // A node that knows the chosen value may have learned it without a vote.
+    // A committed entry proves no acceptance: the node may have learned the value without voting.
     const auto* entry = log.isCommitted(history.slot) ? nullptr : log.at(history.slot);
     if (entry != nullptr && entryEpoch(*entry) != 0) {
         auto& round = history.rounds[entryEpoch(*entry)];
@@ -172,7 +176,8 @@ const AcceptorAction* BallotRound::shownActionOf(NodeId node) const
 {
     const AcceptorAction* shown = nullptr;
     for (const auto& action : actions) {
-        // Of repetitions the first counts, unless its disk lost it.
+        // If an action was repeated, show the earliest instance that was not lost in a crash. The
+        // actions are ordered from new to old.
         if (action.node == node
             && (shown == nullptr || action.kind > shown->kind
                 || (action.kind == shown->kind && action.value == shown->value
@@ -237,7 +242,8 @@ BallotHistory ballotHistoryOf(const BoardContext& context, const std::vector<Nod
         if (!reportedAll && std::ranges::find(acceptors, log.node->id) != acceptors.end()) {
             addBallotsOfState(context, log, history);
         }
-        // A proposer's messages leave only when its ballot is on disk.
+        // A proposer sends nothing until its ballot is on disk, so the events may not show the
+        // ballot yet. Take the ballot from the proposer's state.
         const auto tone = roleOf(context.about, *log.node, {}).tone;
         if (log.epoch != 0 && (tone == describe::Tone::Strong || tone == describe::Tone::Busy)) {
             history.rounds[log.epoch].proposers.insert(log.node->id);

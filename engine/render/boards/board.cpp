@@ -20,12 +20,12 @@ struct BoardKind
     std::string_view name;
     std::string_view title;
     void (*draw)(BoardContext&);
-    Facet chosenBy; ///< in a state whose card names no board
-    std::string_view paths; ///< the meanings that are paths, conditions or events
-    std::string_view literals; ///< the others
+    Facet chosenBy; ///< selects this board if the card names no board
+    std::string_view paths; ///< the settings whose values are paths, conditions or events
+    std::string_view literals; ///< the settings whose values are literal texts
     std::string_view parts = "legend conclusions";
-    std::string_view view{}; ///< another drawing of the same data
-    double wholeWidth = 520; ///< in units, when it has the whole stage
+    std::string_view view{}; ///< the name of an alternative view of the same data
+    double wholeWidth = 520; ///< the width in layout units if the board has the whole stage
 };
 
 constexpr std::array boardKinds{
@@ -77,7 +77,8 @@ const BoardKind* kindNamed(std::string_view name)
     return found != boardKinds.end() ? &*found : nullptr;
 }
 
-/// The board that a lesson asks for, or else the one that the user has chosen.
+/// Returns the index of the board that the lesson asks for, or else of the board that the user
+/// chose.
 std::size_t stagedBoard(const std::vector<node::BoardCard>& cards, const Staging& staging,
                         std::size_t chosen)
 {
@@ -90,7 +91,8 @@ std::size_t stagedBoard(const std::vector<node::BoardCard>& cards, const Staging
     return found != cards.end() ? static_cast<std::size_t>(found - cards.begin()) : 0;
 }
 
-/// Everything is drawn with type at its normal size, and enlarged by this factor at the end.
+/// Returns the board's scale factor. A board is laid out with normal font sizes, and the finished
+/// drawing is scaled by this factor.
 double enlargementOf(const BoardKind& kind, const TopologyOptions& options, bool isAlone)
 {
     const double minimum = std::min(options.width / 340, options.height / 200);
@@ -99,7 +101,7 @@ double enlargementOf(const BoardKind& kind, const TopologyOptions& options, bool
     return minimum < 1 ? minimum : std::clamp(std::floor(room * 10) / 10, 1.0, isAlone ? 2.6 : 2.0);
 }
 
-/// The title, or a tab for each board. Returns its right edge.
+/// Draws the board's title, or one tab per board if there are several. Returns the right edge.
 double drawTabs(BoardContext& context, const std::vector<node::BoardCard>& cards, std::size_t which)
 {
     double x = context.body.x;
@@ -246,7 +248,8 @@ EventId findWritingEvent(const CellSource& cell, const trace::StateSource& state
     if (!content) {
         return {};
     }
-    // Steps back further and further to another content, then halves the way between.
+    // Search backwards with doubling steps until the content differs, then bisect to find the
+    // change.
     auto same = cursor.value;
     std::uint64_t other = 0;
     for (std::uint64_t step = 1; step < same; step *= 2) {

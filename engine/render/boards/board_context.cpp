@@ -24,7 +24,8 @@ constexpr double captionHeight = 26;
 constexpr double minPitch = 17;
 constexpr double roleSpace = 70;
 
-/// Under traffic all logs differ by a few entries.
+/// Returns the nodes whose logs are far shorter than the longest log. A small lag is ignored,
+/// because under load all logs differ by a few entries.
 std::set<NodeId> nodesFarBehind(const BoardContext& context,
                                 const std::vector<const trace::NodeState*>& nodes)
 {
@@ -140,7 +141,8 @@ std::vector<const trace::NodeState*> BoardContext::selectNodesToFit(
         likeness[node->id] += (behind.contains(node->id) ? "!" : " ") + (more ? more(*node) : "");
         ++sizes[likeness[node->id]];
     }
-    // One of each kind comes before the second of any, and rare kinds come before common ones.
+    // Group the nodes by appearance. The first node of every group ranks above the second node of
+    // any group, and small groups rank above large ones.
     std::map<std::string, std::size_t> seen;
     std::vector<std::tuple<int, std::size_t, std::size_t, NodeId>> ranked;
     std::size_t needed = 0;

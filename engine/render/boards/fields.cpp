@@ -6,7 +6,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-// A column for each node and a row for each field of its state.
+// The board of fields has a column for each node, and a row for each field of the nodes' state.
 namespace lightcone::render {
 
 namespace {
@@ -22,7 +22,8 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
     const ValueFormatter scope(context.about, node);
     const auto* value = scope.find(field.name);
     const auto& covered = context.options.coveredFields;
-    // A polled field that the card hides in this state is one that the member has not told.
+    // In a real system, the card hides a polled field when the node has not reported that field.
+    // Show such a field as unknown.
     const auto* card = scope.firstMatching(context.about.card.pictures.fields, field.name);
     const bool isUntold = card != nullptr && card->words.empty() && !card->when.empty()
         && !trace::capabilitiesOf(context.about).seesRequests;
@@ -44,7 +45,7 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
     return look;
 }
 
-/// Those that the card names as a `row`, or else all.
+/// Returns the fields that the card lists as `row`, or all fields if the card lists none.
 std::vector<describe::FieldShape> chosenFields(const node::BoardCard& card,
                                                const describe::Shape& state)
 {

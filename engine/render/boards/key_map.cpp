@@ -16,7 +16,7 @@ using describe::Value;
 
 namespace {
 
-constexpr std::size_t maxKeysRead = 96; ///< of one node
+constexpr std::size_t maxKeysRead = 96; ///< per node
 constexpr std::size_t maxRequestsRead = 80;
 constexpr std::size_t requestsOfALoad = 40;
 
@@ -37,7 +37,8 @@ NodeId keyOwnerIn(const Value* value)
     return node != nullptr ? node->asNode() : NodeId{};
 }
 
-/// Without a path it is the field with Facet::KeySpace.
+/// Returns the list of partitions at the path. An empty path selects the field with
+/// Facet::KeySpace.
 const Value::List& partListIn(const Value& state, std::string_view path)
 {
     const auto* list =
@@ -45,7 +46,7 @@ const Value::List& partListIn(const Value& state, std::string_view path)
     return elementsOf(valueOfKind(list, ShapeKind::List));
 }
 
-/// A part's first text names its beginning.
+/// Returns the key at which a partition begins, which is the partition's first text field.
 std::string beginOfPart(const Value& part)
 {
     for (const auto& field : part.children()) {
@@ -56,7 +57,7 @@ std::string beginOfPart(const Value& part)
     return {};
 }
 
-/// The node with the highest epoch among those that know the parts.
+/// Returns the node with the highest epoch among the nodes that have a partition map.
 const trace::NodeState* keeperOfParts(const BoardContext& context)
 {
     const trace::NodeState* keeper = nullptr;
@@ -119,7 +120,8 @@ void readCopiesOf(const BoardContext& context, const trace::NodeState& node, Cop
     }
 }
 
-/// A copy that its node owns counts before one that leaves; then the map decides.
+/// Marks one copy of each partition as current. An owned copy is preferred to a copy that is being
+/// handed over. The partition map breaks ties.
 void chooseCurrentCopies(const KeyMap& map, CopiesWithKeys& copies)
 {
     std::map<std::uint64_t, PartitionCopy*> current;
@@ -161,7 +163,8 @@ void readHeldKeys(const BoardContext& context, KeyMap& map)
         const auto& request = context.options.request;
         for (std::size_t i = 0; i < (request ? copy.keys : std::min(copy.keys, maximum)); ++i) {
             auto name = plainKeyText((*pairs)[2 * i]);
-            const bool isAsked = request && name == request->key; // first, so that it has room
+            // The focused request's key goes first, so that it is drawn even if space runs out.
+            const bool isAsked = request && name == request->key;
             if (isAsked || i < maximum) {
                 map.keys.insert(isAsked ? map.keys.begin() : map.keys.end(),
                                 {std::move(name), plainKeyText((*pairs)[2 * i + 1]), copy});
@@ -191,7 +194,8 @@ void readFoundKeys(const BoardContext& context, const trace::Event& reply, KeyMa
     }
 }
 
-/// Finds what the newest request is about, or under load the most popular key.
+/// Finds the keys to highlight: the keys of the focused or newest request, or the hottest key if
+/// the cluster is under load.
 void readKeyRequests(const BoardContext& context, KeyMap& map)
 {
     using namespace std::chrono_literals;
@@ -389,7 +393,8 @@ KeyMoves movesOf(const BoardContext& context, const KeyMap& map)
         const auto* part = copy.isCurrent ? map.part(copy.part) : nullptr;
         moves.moving += part != nullptr && part->movesTo ? copy.keys : 0;
     }
-    // A key that moves twice is counted twice.
+    // A key that moves twice is counted twice, so the sum can exceed the total. Show no counts
+    // then.
     if (moves.moved + moves.moving > map.total) {
         moves.moved = moves.moving = 0;
     }

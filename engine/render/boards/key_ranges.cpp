@@ -5,7 +5,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-// Keys in their ranges: a column for each range, and a row for each node.
+// Draws range partitioning, with a column for each key range and a row for each node.
 namespace lightcone::render {
 
 namespace {
@@ -30,7 +30,8 @@ public:
         const auto& body = m_context.body;
         const auto holders = m_context.visibleNodes(m_map.holders);
         const auto rows = static_cast<double>(std::max<std::size_t>(holders.size(), 1));
-        // The room for old maps is kept free, so that the rows stay where they are.
+        // Always reserve space for stale partition maps, so that the rows do not move when one
+        // appears.
         const double rest = body.height - rangeHead;
         const double pitch =
             std::floor(std::clamp((rest - oldMapPitch * maxOldMaps) / rows, 36.0, 84.0));
@@ -83,7 +84,8 @@ private:
                            m_width - 4, subject);
     }
 
-    /// What the copy is, unless it is simply the owner's.
+    /// Returns a label for the state of a node's copy. The owner's copy gets no label unless the
+    /// partition is moving.
     [[nodiscard]] static std::string copyStateText(const PartitionCopy* copy,
                                                    const KeyPartition& part, NodeId node)
     {
@@ -146,7 +148,7 @@ private:
                      std::max(chips.size(), copy != nullptr ? copy->keys : 0));
     }
 
-    /// The copies of the map that name a wrong owner.
+    /// Draws a row for each node whose cached partition map names a wrong owner.
     void drawOldMaps(double y)
     {
         const auto& body = m_context.body;

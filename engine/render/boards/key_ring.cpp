@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <numbers>
 
-// Keys on a ring of hashes.
+// Draws keys and their owners on a hash ring.
 namespace lightcone::render {
 
 namespace {
@@ -17,7 +17,7 @@ constexpr std::size_t maxNamedTokens = 12;
 constexpr std::size_t maxKeysOnRing = 120;
 constexpr std::size_t maxNamesOnRing = 40;
 constexpr double tokenDisc = 12; ///< the radius of a node on the large ring
-constexpr double tokenDot = 4; ///< its radius where discs with names have no room
+constexpr double tokenDot = 4; ///< a node's radius if labelled discs do not fit
 
 bool namesTokens(const KeyMap& map)
 {
@@ -30,7 +30,8 @@ NodeId finalOwnerOf(const KeyPartition& part)
     return part.movesTo ? part.movesTo : part.owner;
 }
 
-/// Moves ascending places on a circle of length 1 apart, until neighbours have this gap.
+/// Moves points on a circle of circumference 1 apart, until neighbours are about `gap` apart. The
+/// positions must be in ascending order.
 std::vector<double> spreadOnCircle(std::vector<double> places, double gap)
 {
     constexpr int rounds = 60;
@@ -45,7 +46,8 @@ std::vector<double> spreadOnCircle(std::vector<double> places, double gap)
     return places;
 }
 
-/// Alone on the stage, it has its nodes as discs outside, and the names of the keys inside.
+/// Draws the hash ring. If the board is the only picture on the stage, the ring is large: nodes are
+/// discs outside the ring, and the key names are inside.
 class KeyRingBoard
 {
 public:
@@ -82,7 +84,8 @@ private:
                 m_centre.y - radius * std::cos(2 * std::numbers::pi * place)};
     }
 
-    /// Adds the text unless it would cover another or leave the room.
+    /// Draws the text unless it would overlap another text or leave the area. Returns true if
+    /// drawn.
     bool write(const TextItem& text, const HitTarget& target = {})
     {
         const auto box = textBounds(m_context.measure, text);
@@ -96,7 +99,7 @@ private:
         return true;
     }
 
-    /// Beside the ring: outside for a positive distance, otherwise inside.
+    /// Draws a text next to the ring: outside if `distance` is positive, and inside otherwise.
     bool writeBeside(double place, double distance, TextItem text, const HitTarget& target)
     {
         const double half = m_context.measure.width(text.text, text.face, text.size) / 2;
@@ -130,7 +133,7 @@ private:
         }
     }
 
-    /// Neighbouring parts of one owner are one arc.
+    /// Draws the partitions as arcs. Adjacent partitions with the same owner share one arc.
     void drawArcs()
     {
         const auto& parts = m_map.parts;
@@ -158,8 +161,9 @@ private:
         }
     }
 
-    /// A token ends each part. A map may also have borders for nodes that own nothing now; then
-    /// only a change of owner is certainly a token.
+    /// Returns true if every partition border is a token. The map may also have borders for nodes
+    /// that currently own nothing. In that case, only a border where the owner changes is certainly
+    /// a token.
     [[nodiscard]] bool areAllBordersTokens() const
     {
         return std::ranges::none_of(m_context.about.members, [&](const node::Member& member) {
@@ -169,7 +173,8 @@ private:
         });
     }
 
-    /// A node's name at each of its tokens. Of many tokens, only the last of a row gets one.
+    /// Draws a disc with the node's name at each token. If there are many tokens, a run of tokens
+    /// with the same owner gets only one disc, at its end.
     void drawDiscs()
     {
         const auto& parts = m_map.parts;
@@ -261,7 +266,8 @@ private:
         }
     }
 
-    /// An arrow outside of the ring, clockwise from a key's point to the token that owns it.
+    /// Draws an arrow outside the ring, clockwise from a key's position to the token that owns the
+    /// key.
     void drawPathToToken(double place)
     {
         const auto& parts = m_map.parts;
@@ -270,7 +276,7 @@ private:
         if (part == parts.end() || !namesTokens(m_map)) {
             return;
         }
-        // The last part goes on in the first one, if they have one owner.
+        // The last partition wraps around into the first partition if both have the same owner.
         const bool wraps = &*part == &parts.back() && part->owner == parts.front().owner;
         const double token = wraps ? 1 + parts.front().to : part->to;
         const double radius = m_radius + keyRingWidth / 2 + 3;
@@ -280,7 +286,8 @@ private:
         m_context.drawing.add(LineItem{at(head, radius), at(token, radius), stroke, true});
     }
 
-    /// The colour of the node that a key moves to or has moved to; otherwise that of text.
+    /// Returns the new owner's colour for a key that is moving or has moved, on the large ring. Any
+    /// other key has the normal text colour.
     [[nodiscard]] ColorRole colorOfKey(const StoredKey& key) const
     {
         const auto* part = m_map.part(key.copy.part);
@@ -290,7 +297,8 @@ private:
                                   : ColorRole::Text;
     }
 
-    /// Inside the large ring. A name that has no room there stands further in, on a line.
+    /// Draws a key's name inside the large ring. If the name does not fit next to its point, it
+    /// moves towards the centre and gets a leader line.
     void nameInside(double place, const TextItem& name, const HitTarget& target)
     {
         constexpr double nearest = keyRingWidth / 2 + 6;
@@ -345,7 +353,8 @@ private:
         }
     }
 
-    /// Keys that were asked for, and then those that move, get their names first.
+    /// Draws the keys. Requested keys come first and moving keys second, so that their labels get
+    /// space before the others.
     void drawPoints()
     {
         const auto rank = [&](const StoredKey& key) {
@@ -377,7 +386,7 @@ private:
     std::vector<Rect> m_taken{};
 };
 
-/// Beside the large ring: how many keys each node has, and how many move.
+/// Draws the number of keys per node and the number of moving keys, next to the large ring.
 void drawKeyCounts(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     constexpr double pitch = 30;

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <map>
 
-// A table whose groups of columns have different owners.
+// Draws vertical partitioning: a table whose column groups belong to different nodes.
 namespace lightcone::render {
 
 namespace {
@@ -20,13 +20,13 @@ constexpr double tableGroupGap = 12;
 
 struct TableColumn
 {
-    std::string name; ///< empty: for keys without a column
-    std::string group; ///< the name of its first column
+    std::string name; ///< empty for keys that name no column
+    std::string group; ///< the name of the first column in this column's group
     double x = 0;
     double width = 0;
 };
 
-/// The columns in "name price | text".
+/// Parses the column groups from a parameter such as "name price | text".
 std::vector<TableColumn> tableColumnsOf(const BoardContext& context)
 {
     const auto path = context.path("groups");
@@ -121,7 +121,8 @@ public:
     }
 
 private:
-    /// Each column gets the same least width, and the rest goes to those with long values.
+    /// Gives each column the same minimum width, and divides the remaining width among the columns
+    /// with long values.
     void layOutColumns()
     {
         const auto& body = m_context.body;

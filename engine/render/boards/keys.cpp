@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-// The board of keys: who owns which part of all keys, and the keys of each node.
+// The board of keys shows which node owns each partition of the key space, and each node's keys.
 namespace lightcone::render {
 
 namespace {
@@ -33,7 +33,7 @@ double loadOfHolder(const BoardContext& context, const KeyMap& map, NodeId node)
                      0.0, 1e12);
 }
 
-/// The lines below a node's name, the most important one first.
+/// Returns the lines of text below a node's name, the most important line first.
 std::vector<std::pair<std::string, ColorRole>>
 factsOfHolder(BoardContext& context, const KeyMap& map, const trace::NodeState& node)
 {
@@ -66,7 +66,8 @@ factsOfHolder(BoardContext& context, const KeyMap& map, const trace::NodeState& 
     return facts;
 }
 
-/// Its own keys, and dashed those that will come to it. Returns how many there are in all.
+/// Appends chips for the node's keys, and dashed chips for the keys that will move to the node.
+/// Returns the total number of these keys, which can exceed the number of chips.
 std::size_t chipsOfHolder(const BoardContext& context, const KeyMap& map, NodeId node,
                           std::vector<KeyChip>& chips)
 {
@@ -97,7 +98,7 @@ std::size_t chipsOfHolder(const BoardContext& context, const KeyMap& map, NodeId
     return all;
 }
 
-/// All parts side by side, each with its number and its owner.
+/// Draws all partitions side by side, each with its number and its owner.
 void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     const double pitch = room.width / static_cast<double>(map.parts.size());

@@ -13,7 +13,7 @@ using trace::Life;
 
 namespace {
 
-constexpr std::uint64_t farthestWrite = 20'000; ///< in events
+constexpr std::uint64_t farthestWrite = 20'000; ///< how many events are searched backwards
 constexpr std::uint64_t highestIndex = std::uint64_t{1} << 62; ///< so that sums do not overflow
 
 /// Finds the node's writes that no sync covers. A crashed node has lost them.
@@ -125,7 +125,7 @@ const LogRow* leaderAmong(const BoardContext& context, const std::vector<LogRow>
 
 std::uint64_t firstReplaced(const LogRow& row, const LogRow& leader)
 {
-    // Logs that agree in an entry agree in all before it, so the search begins at the end.
+    // Two logs that agree at an index also agree at all lower indexes, so search from the end.
     std::uint64_t first = 0;
     for (auto index = row.last(); index >= std::max(row.start, leader.start); --index) {
         const auto* own = row.at(index);

@@ -23,7 +23,7 @@ constexpr double foldWidth = 16;
 constexpr double snapshotWidth = 58;
 constexpr double widestEntry = 116;
 
-/// One index, or several that are folded.
+/// A column shows one log index, or a folded range of indexes.
 struct LogColumn
 {
     std::uint64_t first = 0;
@@ -89,7 +89,8 @@ private:
             first != 0 && first <= index && m_leader->known && m_leader->epoch >= log.epoch) {
             return fmt::format("{} committed entry {}, but the leader lacks it", name, index);
         }
-        // A slot's value can be chosen under several ballots, but a log's entry has one epoch.
+        // Compare slots by value, because one value can be chosen under several ballots. Compare
+        // the entries of other logs by epoch.
         const auto names = m_context.about.names();
         const auto rival = std::ranges::find_if(m_logs, [&](const LogRow& other) {
             const auto* theirs = other.isCommitted(index) ? other.at(index) : nullptr;
@@ -107,7 +108,8 @@ private:
         return m_showsEpochs ? termColor(epoch) : ColorRole::Calm;
     }
 
-    /// Long keys mostly differ at their ends: "…fic-3=213".
+    /// Shortens a long key by cutting off its start, as in "…fic-3=213", because long keys usually
+    /// differ at the end.
     static void shortenKey(std::string& entry)
     {
         constexpr std::size_t longest = 12;
@@ -136,7 +138,8 @@ private:
         return look;
     }
 
-    /// The width that the cells of an index need, with their texts or with their epochs alone.
+    /// Returns the column width for an index. The cells show the entries' texts, or only their
+    /// epochs if m_withTexts is false.
     [[nodiscard]] double widthAt(std::uint64_t index) const
     {
         const auto& measure = m_context.measure;
@@ -165,7 +168,8 @@ private:
         return end;
     }
 
-    /// Makes the columns for these indexes, and folds the others. Returns whether they fit.
+    /// Creates a column for each index in `widths`, and folds the indexes between them. Returns
+    /// true if all columns fit.
     bool layOut(const std::map<std::uint64_t, double>& widths)
     {
         m_columns.clear();
@@ -179,7 +183,8 @@ private:
                     next = last + 1;
                 }
             };
-            // The entries after a snapshot are no part of its column.
+            // The snapshot gets its own folded column, separate from the folded entries that follow
+            // it.
             if (next == 1) {
                 fold(std::min(endOfSnapshots(), index - 1), snapshotWidth);
             }
@@ -191,7 +196,7 @@ private:
         return x - columnGap <= m_rows.right;
     }
 
-    /// The index of the newest entry with a content, if it is near the end; otherwise 0.
+    /// Returns the index of the newest entry that carries data, or 0 if none of the last ten does.
     static std::uint64_t newestData(const LogRow& log)
     {
         for (auto index = log.last(); log.at(index) != nullptr && log.last() - index < 10;
@@ -203,8 +208,9 @@ private:
         return 0;
     }
 
-    /// Takes the ends of all logs, their newest data and the places where they part, then as much
-    /// before the newest entry as fits.
+    /// Selects the indexes that get their own columns. The end of each log, its newest data entry
+    /// and the index where it diverges from the leader come first. The remaining width is filled
+    /// backwards from the newest entry.
     void foldColumns()
     {
         std::vector<std::uint64_t> requested{std::max<std::uint64_t>(m_last, 1)};
@@ -234,7 +240,7 @@ private:
         layOut(widths);
     }
 
-    /// Whether the logs differ in their epochs or only have empty entries, as in a paper's figure.
+    /// Returns true if the recent entries have several epochs and no keys, as in a paper's figure.
     [[nodiscard]] bool isAboutEpochs() const
     {
         std::set<std::uint64_t> epochs;
@@ -295,7 +301,7 @@ private:
         }
     }
 
-    /// An entry's cell leads to the event that put it there.
+    /// Returns a cell source that leads to the event that put the entry at this index.
     [[nodiscard]] CellSource sourceOf(const LogRow& log, std::uint64_t index, std::string tip) const
     {
         const auto read = [index, logPath = std::string(m_context.path("log", Facet::Log)),
@@ -313,7 +319,7 @@ private:
         return source;
     }
 
-    /// One block over all columns that the snapshot covers. Returns its right edge.
+    /// Draws one block across all columns that the snapshot covers. Returns the block's right edge.
     double drawSnapshot(const LogRow& log, double y)
     {
         double right = 0;
@@ -321,7 +327,8 @@ private:
             right = column.last < log.start ? column.x + column.width : right;
         }
         if (right > 0) {
-            // Of a real system's log, only the end is kept here. It may have no snapshot.
+            // For a real system, the trace keeps only the log's tail. The node may have no snapshot
+            // at all, so the missing part is labelled "earlier".
             const auto word = m_context.vocabulary.translate(
                 !trace::capabilitiesOf(m_context.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
@@ -410,7 +417,7 @@ private:
                 true};
     }
 
-    /// What the leader knows of a follower, below its row.
+    /// Draws the leader's match index and next index for a follower, below the follower's row.
     void drawProgress(std::size_t row)
     {
         const auto& node = *m_logs[row].node;
@@ -460,7 +467,8 @@ private:
         return !m_contradicted.empty();
     }
 
-    /// Frames the other entries that the leader will replace. Returns whether there are any.
+    /// Frames the entries that the leader will replace, except those that frameContradicted() has
+    /// marked. Returns true if there are any.
     bool frameReplaced()
     {
         if (!m_context.path("slots").empty()) {
@@ -489,8 +497,9 @@ private:
         return middle.has_value();
     }
 
-    /// Where each slot is decided by itself: the entries that differ from what a node knows to be
-    /// chosen there. Returns whether there are any.
+    /// Frames the entries that differ from the value that some node knows to be chosen for their
+    /// slot. This applies to protocols that decide each slot separately. Returns true if there are
+    /// any.
     bool frameOutvoted()
     {
         const auto names = m_context.about.names();
@@ -517,7 +526,7 @@ private:
         return middle.has_value();
     }
 
-    /// Counts the copies of the newest data that some log lacks.
+    /// Adds a caption such as "x=1 is in 2 of 3 logs" if some log lacks the newest data entry.
     void frameNewest()
     {
         for (auto column = m_columns.rbegin(); column != m_columns.rend(); ++column) {
@@ -565,7 +574,7 @@ private:
         return commonest;
     }
 
-    /// Explains the marks that are in use.
+    /// Draws the legend for the markers that appear on the board.
     void drawKey()
     {
         const auto& words = m_context.vocabulary;

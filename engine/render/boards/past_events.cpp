@@ -14,10 +14,12 @@ using trace::Kind;
 
 namespace {
 
-// They limit the cost of a frame in a long run.
+// These limits keep a frame cheap in a long run.
 constexpr std::uint64_t maxPastEvents = 2000;
 constexpr std::size_t maxPastPayloads = 120;
-constexpr std::uint64_t maxEventsOfRequest = 100'000; ///< of these, only its own are read
+/// How far back to search for a focused request's events. Other events are skipped at that
+/// distance.
+constexpr std::uint64_t maxEventsOfRequest = 100'000;
 
 struct EventPattern
 {
@@ -49,7 +51,7 @@ std::vector<EventPattern> pastPatternsOf(const node::BoardCard& card,
     return patterns;
 }
 
-/// What a write hands to the disk, or what a message between nodes carries.
+/// Returns the payload of a disk write or of a message between nodes, and nullptr for other events.
 const node::Payload* pastPayloadOf(const trace::Trace& trace, const trace::Event& event)
 {
     if (event.kind == Kind::Write) {
@@ -66,7 +68,7 @@ const node::Payload* pastPayloadOf(const trace::Trace& trace, const trace::Event
     return carrier->payload.get();
 }
 
-/// A node's disk, seen from the cursor backwards.
+/// The state of a node's disk, collected while scanning backwards from the cursor.
 struct DiskHistory
 {
     EventId synced{};
@@ -215,7 +217,8 @@ std::vector<std::uint64_t> concurrentAmong(const BoardContext& context,
     for (const auto& each : lifetimes) {
         numbers.push_back(each.first);
     }
-    // Among open ones the oldest, because it holds the others up; among ended ones the newest.
+    // Among open transactions or sagas, the oldest ranks first, because it blocks the others. Among
+    // finished ones, the newest ranks first.
     const auto rank = [&](std::uint64_t number) {
         const auto& life = lifetimes.at(number);
         return std::tuple(life.urgent, life.open, life.open ? ~number : life.last, number);

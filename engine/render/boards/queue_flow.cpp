@@ -4,13 +4,15 @@
 
 #include <algorithm>
 
-// The view "flow" of the board of queues: requests pass through a chooser into the queues.
+// The "flow" view of the queues board. Requests pass through a chooser (a load balancer) into the
+// servers' queues.
 namespace lightcone::render {
 
 namespace {
 
-// Under load a message is under way for too short a time to be seen. So the part "stream" draws
-// requests slower than they are. Right of the choosers each dot is still one open request.
+// Under load, a message is in flight too briefly to be seen. The optional part "stream" therefore
+// draws requests in slow motion. To the right of the choosers, each dot is still exactly one open
+// request.
 constexpr Duration streamSpan = std::chrono::milliseconds(60);
 constexpr Duration streamGlide = std::chrono::milliseconds(10);
 constexpr double streamFlightShare = 0.15;
@@ -86,7 +88,7 @@ private:
         return Rect{m_area.x + m_area.width * 0.2, middle - 22, m_area.width * 0.15, 44};
     }
 
-    /// Where the node's queue begins.
+    /// Returns the point where requests enter the node's queue, or nullopt if the node has no lane.
     [[nodiscard]] std::optional<Point> mouthOf(NodeId id) const
     {
         const auto found = std::ranges::find_if(
@@ -100,7 +102,7 @@ private:
 
     static Point exitOf(const Rect& box) { return {box.x + box.width, box.centre().y}; }
 
-    /// A point on the line that leads to a chooser.
+    /// Returns the point at the fraction `share` of the line that leads into a chooser.
     [[nodiscard]] Point before(const Rect& box, double share) const
     {
         return alongLine({m_area.x, box.centre().y}, {box.x, box.centre().y}, share);
@@ -111,7 +113,8 @@ private:
         m_context.drawing.add(EllipseItem{centre, flowDot, flowDot, {color}}, target);
     }
 
-    /// The way of its newest choice stands out.
+    /// Draws the lines into a chooser and from it to each queue. The line to the most recently
+    /// chosen queue is emphasised.
     void drawWires(NodeId chooser)
     {
         const auto box = *chooserBox(chooser);
@@ -126,8 +129,8 @@ private:
         }
     }
 
-    /// Requests between a chooser and a queue. Without a stream, also those that come to a chooser,
-    /// and the answers.
+    /// Draws the requests in flight between a chooser and a queue. If the stream is off, also draws
+    /// the requests on their way to a chooser, and the responses.
     void drawFlights(const std::vector<trace::InFlightMessage>& flights,
                      const QueueBoardData& moving, Instant now)
     {
@@ -155,7 +158,7 @@ private:
         }
     }
 
-    /// The newest requests to the choosers, as far apart as they came.
+    /// Draws the newest requests on their way to the choosers, spaced by the times they were sent.
     void drawStream(const QueueBoardData& moving, Instant now)
     {
         for (std::size_t i = 0; i < moving.sends.size(); ++i) {
@@ -168,7 +171,8 @@ private:
         }
     }
 
-    /// Earlier requests travel up to their lanes, which stay as they are.
+    /// Draws the requests of an earlier moment travelling to their lanes. The lanes keep showing
+    /// the state at the cursor.
     void drawReplay(const ReplayMoment& replay)
     {
         QueueBoardData moving;
@@ -186,7 +190,8 @@ private:
         }
     }
 
-    /// Takes the requests that have only just arrived from the end of the lane. Returns their dots.
+    /// Removes the requests that have just arrived from the end of the lane, so that they can be
+    /// drawn gliding in. Returns the positions of their dots.
     std::vector<Point> takeGliding(QueueLane& lane, double goal) const
     {
         std::vector<Point> dots;
@@ -202,7 +207,8 @@ private:
             if (!box || share >= 1) {
                 break;
             }
-            // The first half of the time is for the wire, and the second for the track.
+            // If no request is waiting, the dot spends half of the time on the line from the
+            // chooser, and the other half on the queue's track.
             const auto start = alongLine(exitOf(*box), mouth, streamFlightShare);
             const bool isFree = lane.arrivals.size() <= lane.inService + 1;
             dots.push_back(share < 0.5 || !isFree
@@ -248,7 +254,8 @@ private:
         }
     }
 
-    /// A node's name, and below it a remark, or its brief form if it has no room.
+    /// Draws a card with the node's name and a remark. `brief` replaces the remark if that is too
+    /// wide.
     void drawCard(const trace::NodeState& node, const Rect& box, ColorRole border, TextItem remark,
                   const std::string& brief = {})
     {

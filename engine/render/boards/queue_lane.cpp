@@ -18,7 +18,8 @@ namespace {
 
 constexpr std::size_t maxSendsRead = 80;
 
-/// The first instant of each record in a list or map. A map by node is about nodes, not requests.
+/// Returns the arrival times in a list or map of requests, taken from the first Instant field of
+/// each record. A map whose keys are nodes holds no requests, and gives an empty result.
 std::vector<Instant> arrivalsIn(const Value& field)
 {
     const auto* map = valueOfKind(&field, ShapeKind::Map);
@@ -41,7 +42,8 @@ std::vector<Instant> arrivalsIn(const Value& field)
     return arrivals;
 }
 
-/// One list of the state, or all lists together, has an element for each request.
+/// Finds the arrival times of the `length` queued requests in a node's state. The requests may be
+/// in one list, or spread over all lists. Returns an empty vector if the counts do not match.
 std::vector<Instant> arrivalsAt(const Value& state, std::uint64_t length)
 {
     std::vector<Instant> all;
@@ -66,7 +68,9 @@ std::optional<std::uint64_t> lengthOfQueue(const Value* value)
     return elementsOf(value).size() / (valueOfKind(value, ShapeKind::Map) != nullptr ? 2 : 1);
 }
 
-/// A chooser counts by the requests that it has lately sent, and its time by its share.
+/// Combines the load balancers' views of the lane's node: its traffic share, latency and health.
+/// Each balancer's share is weighted by the number of requests that it sent recently. Its latency
+/// estimate is weighted by that weighted share.
 void readOpinions(const BoardContext& context, const QueueBoardData& queues, QueueLane& lane)
 {
     double shares = 0;
@@ -100,7 +104,8 @@ void readOpinions(const BoardContext& context, const QueueBoardData& queues, Que
     }
 }
 
-/// What is really wrong with the node comes before what others think of it.
+/// Puts the node's actual condition, such as crashed or slow, in front of the health that the load
+/// balancers report for the node.
 void readCondition(const BoardContext& context, QueueLane& lane)
 {
     const auto& node = *lane.node;
@@ -124,7 +129,8 @@ void readCondition(const BoardContext& context, QueueLane& lane)
     lane.briefHealth = std::move(own);
 }
 
-/// A request's cell changes when it arrives and when it leaves.
+/// Returns a cell source for a queued request. Its content changes when the request arrives or
+/// leaves.
 CellSource cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant arrived,
                          Duration waited)
 {
@@ -229,8 +235,8 @@ void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& tr
             context.measure.width(lane.health, Typeface::UiBold, 11) < track.width * 0.6;
         write(fits ? lane.health : lane.briefHealth, lane.healthColor);
     }
-    // A queue that is too long for large dots gets its number, and fills the track with smaller
-    // ones, in two lines if need be.
+    // If the queue is too long for large dots, write its length and fill the track with smaller
+    // dots, in two lines if necessary.
     const auto room = [&] { return std::max(0.0, track.x + track.width - 8 - left); };
     double pitch = std::min(track.height - 3, 20.0);
     double step = pitch;
@@ -246,7 +252,7 @@ void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& tr
     const auto timeout = requestTimeoutOf(context.about);
     for (std::uint64_t i = 0; i < std::min(length, fitting); ++i) {
         const bool known = i < lane.arrivals.size();
-        // Where dots are left out, those that remain stand for all ages.
+        // If not all dots fit, sample the queue evenly, so that the dots cover all waiting times.
         const auto arrived =
             known ? lane.arrivals[i * length / std::min(length, fitting)] : Instant{};
         const auto waited =

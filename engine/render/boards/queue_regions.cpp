@@ -7,7 +7,8 @@
 #include <fmt/format.h>
 #include <map>
 
-// Queues in regions: an area for each, and below them the distances.
+// Draws queues grouped by region, with an area for each region and the latencies between the
+// regions below.
 namespace lightcone::render {
 
 namespace {
@@ -140,7 +141,7 @@ private:
         }
     }
 
-    /// The nodes that send and choose.
+    /// Draws the region's nodes that have no queue, such as senders and load balancers.
     void drawOthers(std::size_t region, const Rect& line)
     {
         constexpr double pitch = 40;
@@ -205,7 +206,8 @@ private:
         drawQueueTrack(m_context, lane, {room.x, room.y + 16, room.width, height}, false);
     }
 
-    /// A bracket between two areas. It becomes an arrow while requests take this way.
+    /// Draws a bracket with the latency between two regions. The bracket gets an arrowhead in each
+    /// direction in which requests were recently sent.
     void drawDistance(std::size_t west, std::size_t east, Duration distance)
     {
         const auto goes = [&](std::size_t from, std::size_t to) {

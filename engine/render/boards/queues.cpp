@@ -15,7 +15,7 @@
 #include <map>
 #include <tuple>
 
-// The board of queues: a lane for each node that serves requests, and its figures.
+// The board of queues has a lane and some metrics for each node that serves requests.
 namespace lightcone::render {
 
 using describe::Value;
@@ -28,7 +28,7 @@ constexpr double minTrack = 110;
 constexpr double minFlow = 380;
 constexpr double flowPitch = 92;
 
-/// A figure of each lane.
+/// A column that shows one metric for each lane.
 struct QueueColumn
 {
     std::string title;
@@ -38,7 +38,8 @@ struct QueueColumn
     std::vector<bool> alarms{};
 };
 
-/// Whether the card gives the meaning, and one of its conditions holds if it has any.
+/// Returns true if the board shows this setting. If the card also gives conditions for it, such as
+/// "timeIf" for "time", the run's parameters must satisfy at least one of them.
 bool queueShows(const BoardContext& context, const std::string& meaning)
 {
     const ValueFormatter parameters(context.about, &context.about.parameters);
@@ -162,7 +163,8 @@ private:
         }
     }
 
-    /// Where a click on what a chooser knows about the lane's node leads.
+    /// Returns a cell source that leads to the last change of the chooser's value for the lane's
+    /// node.
     [[nodiscard]] CellSource cellAbout(const QueueLane& lane, const trace::NodeState* chooser,
                                        std::string_view meaning) const
     {
@@ -193,7 +195,8 @@ private:
         }
     }
 
-    /// The sum of all paths that the card gives for the meaning.
+    /// Adds a numeric column. If the card gives several paths for the meaning, their values are
+    /// summed.
     void addNumbers(const std::string& title, const std::string& meaning,
                     const trace::NodeState* chooser)
     {
@@ -209,7 +212,8 @@ private:
         });
     }
 
-    /// Scores are shown in weights, also if the chooser keeps them in parts of a request.
+    /// Returns the factor that converts scores to the unit of the weights. It is not 1 if the
+    /// chooser stores its scores as fractions of a request.
     [[nodiscard]] double scoreFactor(const trace::NodeState& chooser) const
     {
         const auto text = m_context.path("scoreOfRequest");
@@ -223,7 +227,8 @@ private:
         return request > 0 ? weights / static_cast<double>(request) : 1;
     }
 
-    /// The keys that a node has lately got more than once, the most frequent one first.
+    /// Returns up to two keys that were recently sent to the node more than once, the most frequent
+    /// key first.
     [[nodiscard]] std::string keysOf(const QueueLane& lane) const
     {
         std::map<std::string, int> counts;
@@ -275,7 +280,8 @@ private:
         }
     }
 
-    /// Draws the columns that fit right of `least`. Returns where the tracks end.
+    /// Draws the columns that fit to the right of x = `minimum`. Returns the x where the tracks
+    /// end.
     double drawColumns(double minimum)
     {
         chooseColumns();
@@ -306,8 +312,8 @@ private:
         return right - 2;
     }
 
-    /// The last answers to clients, the newest at the right: who served each, and how long it
-    /// waited.
+    /// Draws the latest responses to clients, the newest on the right. Each box shows the node that
+    /// served the request, and how long the request waited.
     void drawAnswers(double top)
     {
         constexpr double pitch = 84;
@@ -352,7 +358,7 @@ private:
         }
     }
 
-    /// The messages that took requests to a lane, the newest first.
+    /// Returns the Send events that took requests to a lane, the newest first.
     [[nodiscard]] std::vector<EventId> choices() const
     {
         auto sends = m_queues.sendIds;
@@ -370,7 +376,7 @@ private:
         return sends;
     }
 
-    /// The nodes that got the last requests or the shown one, in their order.
+    /// Draws the nodes that received the latest requests, or the focused request, from old to new.
     void drawChoices(double top)
     {
         const auto& body = m_context.body;
@@ -413,7 +419,7 @@ private:
 
     BoardContext& m_context;
     const QueueBoardData& m_queues;
-    std::vector<QueueLane> m_lanes; ///< those that are drawn
+    std::vector<QueueLane> m_lanes; ///< only the lanes that the lesson shows
     bool m_flows;
     std::vector<QueueColumn> m_columns{};
     std::size_t m_shown = 0;
@@ -421,8 +427,9 @@ private:
     double m_height = 0;
 };
 
-/// How many requests begin or are answered in a second, judged by the newest ones. Nothing if there
-/// were only a few. A request that was refused has not left through a server.
+/// Returns the rate per second of requests or of responses, estimated from the most recent ones.
+/// Returns nullopt if there are too few. Refused requests do not count as responses, because no
+/// server has processed them.
 std::optional<std::int64_t> recentRate(const BoardContext& context, trace::Kind kind)
 {
     constexpr std::size_t minCount = 8;
@@ -453,8 +460,7 @@ std::optional<std::int64_t> recentRate(const BoardContext& context, trace::Kind 
     return std::llround(static_cast<double>(count - 1) / span.count());
 }
 
-/// The counters of the nodes that send the requests, as far as they are above zero. Then how
-/// fast requests come and go.
+/// Draws the senders' non-zero counters, followed by the rates of arriving and leaving requests.
 void drawQueueTotals(BoardContext& context)
 {
     const auto senders = context.members("senders");

@@ -24,7 +24,8 @@ bool isReplicaKind(const Value* value, ShapeKind kind)
     return value != nullptr && value->held().exists() && value->held().kind() == kind;
 }
 
-/// The map of a store, which may be a record around it; nullptr if it has none.
+/// Returns a store's key-value map, or nullptr if there is none. The store is either the map itself
+/// or a record that contains the map.
 const Value* replicaMapIn(const Value* store)
 {
     if (isReplicaKind(store, ShapeKind::Record)) {
@@ -42,7 +43,7 @@ std::string replicaKeyText(const Value* key)
                                               : describe::toText(*key);
 }
 
-/// Large maps are ordered by their keys.
+/// Returns the value for a key, or nullptr. Large maps are sorted by key, so they are bisected.
 const Value* replicaValueAt(const Value* map, const std::string& key)
 {
     const auto& pairs = elementsOf(map);
@@ -60,7 +61,8 @@ const Value* replicaValueAt(const Value* map, const std::string& key)
     return nullptr;
 }
 
-/// What a write leaves behind; nullptr for a deletion. A swap names the old value first.
+/// Returns the value that a log entry writes, or nullptr for a deletion. The last content field
+/// counts, because a compare-and-swap lists the expected value before the new value.
 const Value* replicaContentOf(const Value& entry, int depth = 4)
 {
     const Value* content = nullptr;
@@ -265,7 +267,8 @@ std::vector<ReplicaValue> ReplicaContents::valuesOf(const LogRow& log, const std
         held.state = ReplicaValue::State::Stale;
     } else if (const auto lag = lagBytesOf(log);
                lag && finalValueOf(*leaderAmong(m_context, replicas), key) != held.text) {
-        // Copies are polled one after the other, so one that does not lag may even be ahead.
+        // Replicas are polled one after another. A replica without lag can therefore be ahead of
+        // the leader's polled state, so its different value is not marked as stale.
         held.state = hasDiverged(log) && !m_context.isQuestionOpen() ? ReplicaValue::State::Diverged
             : *lag > 0                                               ? ReplicaValue::State::Stale
                                                                      : held.state;
@@ -345,7 +348,8 @@ std::vector<ReplicaValue> ReplicaContents::classifyVersions(const LogRow& log,
         const ValueFormatter scope(m_context.about, version.value);
         ReplicaValue held{textOf(findDeep(*version.value, Facet::Content))};
         held.remark = scope.fillTemplate(m_context.path("version"), m_context.vocabulary);
-        // Timestamps may be a nanosecond apart. Wide boxes have room for all digits.
+        // Timestamps may differ by only a nanosecond, so show all digits if the boxes are wide
+        // enough.
         const auto* time =
             m_context.path("time").empty() ? nullptr : scope.find(m_context.path("time"));
         if (time != nullptr && isReplicaKind(time, ShapeKind::Instant) && replicas.size() <= 4) {
@@ -373,7 +377,7 @@ std::function<std::string(const Value&)> ReplicaContents::readerOf(const std::st
 {
     const bool isHint = is == ReplicaValue::State::Hint;
     if (isHint || is == ReplicaValue::State::Unapplied) {
-        // The newest element of the hints or of the log that is about the key.
+        // The reader returns the newest hint or log entry for the key.
         return [key, isHint, hintKey = std::string(m_context.path("hintKey")),
                 path =
                     std::string(isHint ? m_context.path("hints")

@@ -22,7 +22,8 @@ constexpr double replicaFoot = 34;
 constexpr double replicaRemark = 13;
 constexpr std::size_t maxSiblingsShown = 3;
 
-/// A no-op or a configuration has no key, and a read that goes through the log changes none.
+/// Returns true if a log entry writes a key. No-ops and configuration entries have no key. A read
+/// that goes through the log has a key, but does not change it.
 bool isWrite(const trace::RunInfo& about, const describe::Value& entry)
 {
     const auto isRead = [&](const describe::Value& part) {
@@ -36,7 +37,7 @@ bool isWrite(const trace::RunInfo& about, const describe::Value& entry)
         && std::ranges::none_of(elementsOf(&entry), isRead);
 }
 
-/// One key, with what each shown replica has for it.
+/// A row of the board: one key, and each visible replica's values for that key.
 struct ReplicaKey
 {
     std::string key;
@@ -83,10 +84,11 @@ public:
 private:
     [[nodiscard]] double remarkSpace() const { return m_copies.hasVersions() ? replicaRemark : 0; }
 
-    /// Puts those that are drawn first.
+    /// Selects the replicas that fit, and moves them to the front of the list.
     void chooseReplicas()
     {
-        // Only the usual five replicas get boxes that are too narrow for some words.
+        // Five replicas are common, so up to five may get boxes that are too narrow for some words.
+        // Larger clusters show only as many boxes as stay readable.
         const double width = m_context.body.width - 24;
         const auto maximum = static_cast<std::size_t>(
             std::max(std::min(5.0, width / minReplicaPitch), width / readableReplicaPitch));
@@ -136,7 +138,7 @@ private:
         std::ranges::sort(m_keys, {}, &ReplicaKey::key);
         m_line = std::floor(std::min(
             40 + remarkSpace(), height / static_cast<double>(std::max<std::size_t>(lines, 1))));
-        // The boxes have room for two values at least, so that they seldom change.
+        // Leave room for at least two values, so that the boxes rarely change their size.
         const double spare = std::max(
             0.0, height - m_line * static_cast<double>(std::max<std::size_t>(lines, 2)) - 6);
         m_top += std::floor(spare * 0.4);
@@ -200,7 +202,7 @@ private:
         m_context.drawing.assignKeys(first, fmt::format("replica {}", node.id.value));
     }
 
-    /// The way that writes take: from the primary to each backup, or down the chain.
+    /// Draws the replication arrows: from the primary to each backup, or along the chain.
     void drawFlow()
     {
         const Stroke stroke{ColorRole::Muted, 1.5};
@@ -225,8 +227,8 @@ private:
         }
     }
 
-    /// How many of the entries after `index` are writes; nothing if too many must be read for that,
-    /// or if a snapshot has them.
+    /// Counts the writes among the entries after `index`. Returns nullopt if there are too many
+    /// entries to read, or if some of them are only in a snapshot.
     [[nodiscard]] std::optional<std::uint64_t> writesAfter(std::uint64_t index,
                                                            const LogRow& log) const
     {
@@ -242,7 +244,8 @@ private:
         return writes;
     }
 
-    /// "2 writes behind", or "2 behind" in a narrow box. Empty if it lacks no write.
+    /// Returns a text such as "2 writes behind", or "2 behind" for a narrow box. The text is empty
+    /// if the replica lacks no write.
     [[nodiscard]] std::string behind(const LogRow& log, const LogRow& newest) const
     {
         const auto writes = log.last() < newest.last() ? writesAfter(log.last(), newest)
@@ -256,7 +259,7 @@ private:
                                              + (m_pitch < 120 ? "" : unit) + " behind");
     }
 
-    /// How the replica stands to the newest one, at the foot of its box.
+    /// Draws the replica's status relative to the newest replica, at the bottom of its box.
     void drawLag(std::size_t column)
     {
         const auto& log = m_copies.replicas[column];
@@ -322,7 +325,7 @@ private:
                 strays ? ColorRole::Bad : color, 11);
     }
 
-    /// Where time orders the versions, a wrong clock matters.
+    /// Draws the node's clock skew if the protocol orders versions by timestamp.
     void drawClock(std::size_t column)
     {
         const auto offset = m_copies.replicas[column].node->clockOffset;
@@ -387,7 +390,7 @@ private:
         const auto node = log.node->id;
         auto look = styleOf(held, log.node->life == Life::Crashed);
         if (held.state == ValueState::Stale) {
-            // Colour alone does not say it.
+            // Add the word "stale" if it fits, because colour alone must not carry the meaning.
             const auto word = m_context.vocabulary.translate("stale");
             const double needed =
                 m_context.measure.width(word + look.text, Typeface::Data, 12) + 12;
@@ -485,7 +488,7 @@ private:
         return numberIn(ValueFormatter(m_context.about, nullptr).find(m_context.path(meaning)));
     }
 
-    /// Names an operation that lacks answers.
+    /// Adds a caption for a read or write that still waits for a quorum of responses.
     void tellOfQuorums()
     {
         for (const auto& log : m_copies.replicas) {
@@ -539,9 +542,9 @@ private:
     double m_top;
     double m_bottom;
     std::vector<ReplicaKey> m_keys{};
-    std::string m_first{}; ///< the key that matters most
-    std::size_t m_folded = 0; ///< keys, at least
-    std::size_t m_count = 0; ///< of the replicas that fit
+    std::string m_first{}; ///< the most relevant key
+    std::size_t m_folded = 0; ///< a lower bound on the number of hidden keys
+    std::size_t m_count = 0; ///< the number of replicas that fit
     std::size_t m_foldedNodes = 0;
     double m_left = 0;
     double m_pitch = 0;

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-// The board of steps: each chain's steps forward, its compensations back, and the services'
-// numbers.
+// The board of steps shows each saga ("chain") with its steps from left to right and its
+// compensations from right to left. The services' values are below.
 namespace lightcone::render {
 
 namespace {
@@ -24,7 +24,8 @@ struct StepRemark
     ColorRole color = ColorRole::Cursor;
 };
 
-/// The columns of a row of cells. If not all fit, a number at each side counts the others.
+/// The column layout of a row of cells. If not all cells fit, a count on each side shows how many
+/// are hidden.
 struct StepColumns
 {
     std::size_t first = 0;
@@ -55,7 +56,7 @@ struct StepColumns
     }
 };
 
-/// Draws one chain into its band.
+/// Draws one saga into its horizontal band of the board.
 class SagaPainter
 {
 public:
@@ -109,7 +110,8 @@ private:
             && step.compensation.state != StepState::TooLate;
     }
 
-    /// The step that was last undone, or else the last that has begun.
+    /// Returns the index of the step that must stay visible: the step that compensation has
+    /// reached, or else the last step that has begun.
     [[nodiscard]] std::size_t busiestStep() const
     {
         std::size_t busiest = 0;
@@ -239,7 +241,7 @@ private:
             step.node, action.event, std::string(m_context.path("entries")),
             action.reason.empty() ? look.text : m_context.vocabulary.translate(action.reason));
         if (action.state == StepState::Ahead || action.state == StepState::Asked) {
-            source.read = nullptr; // its service has written nothing of it
+            source.read = nullptr; // the service has no record of this action yet
         }
         m_context.drawCell(
             m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
@@ -284,7 +286,8 @@ private:
     {
         const auto& step = m_chain.steps[index];
         const auto is = step.compensation.state;
-        // At the end of a chain a pivot divides nothing.
+        // A pivot separates the compensable steps from the later steps. If the pivot is the last
+        // step, there is nothing to separate.
         const bool divides =
             step.pivot && index + 1 < m_chain.steps.size() && m_context.staging.shows("pivot");
         const auto text = m_context.vocabulary.translate(
@@ -324,7 +327,7 @@ private:
         m_context.drawing.add(LineItem{from, to, {color, 1.6}, true});
     }
 
-    /// The arrow to the next step, and the one by which this step's compensation is reached.
+    /// Draws the arrow to the next step, and the arrow that leads back to this step's compensation.
     void drawArrows(std::size_t index)
     {
         const auto& steps = m_chain.steps;
@@ -352,13 +355,14 @@ private:
     std::size_t m_bandIndex;
     StepColumns m_columns;
     double m_top;
-    double m_size; ///< of remarks
-    double m_height; ///< of a cell
+    double m_size; ///< the font size of remarks
+    double m_height; ///< the height of a cell
     double m_forward = 0; ///< the top of the actions
     double m_back = 0; ///< the top of the compensations
 };
 
-/// "seats 5→4→5", without as many old values as it takes to fit.
+/// Returns a value's history, such as "seats 5→4→5". The oldest values are dropped until the text
+/// fits.
 std::string stepNumberText(const BoardContext& context, const ServiceValue& number, double room)
 {
     for (auto first = number.values.begin();; ++first) {
@@ -370,7 +374,8 @@ std::string stepNumberText(const BoardContext& context, const ServiceValue& numb
             return text;
         }
         if (first + 1 == number.values.end()) {
-            const auto value = fmt::to_string(*first); // a long one leaves no room for its name
+            // A long value leaves no room for the key, so it is shown alone.
+            const auto value = fmt::to_string(*first);
             return value.size() > 6 ? value : text;
         }
     }
@@ -413,7 +418,7 @@ void drawNumbersOfService(BoardContext& context, NodeId node,
     }
 }
 
-/// Returns the first number that is locked.
+/// Draws the services' values. Returns the first locked key, or an empty string.
 std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts, double top)
 {
     const auto& body = context.body;
@@ -450,7 +455,8 @@ std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts
     return locked;
 }
 
-/// The counters that the card calls warnings, and then why a step was refused.
+/// Draws the captions: the locked key, the counters that the card marks as warnings, and the reason
+/// why a step was refused.
 void drawCaptionsOfSteps(BoardContext& context, const SagaBoardData& facts,
                          const std::string& locked)
 {

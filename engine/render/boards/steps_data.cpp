@@ -8,11 +8,11 @@ namespace lightcone::render {
 
 namespace {
 
-/// The plans, with the members that they name.
+/// The saga definitions from the run's parameters, with node names resolved to IDs.
 struct SagaPlans
 {
     std::vector<SagaInstance> chains{};
-    std::map<std::pair<NodeId, std::string>, std::string> values{}; ///< at the first start
+    std::map<std::pair<NodeId, std::string>, std::string> values{}; ///< the initial values
 };
 
 SagaPlans stepPlansOf(const BoardContext& context)
@@ -96,7 +96,8 @@ public:
 private:
     using StepState = StepExecution::State;
 
-    /// The chain that a value is about. nullptr if neither it nor an earlier one names a plan.
+    /// Returns the saga instance that a value refers to, and creates the instance on first use.
+    /// Returns nullptr if the instance is new and the value names no known saga type.
     SagaInstance* chainOf(const CardValue& value)
     {
         const auto number = value["number"].number();
@@ -114,7 +115,7 @@ private:
         return &chain;
     }
 
-    /// A value names its step, or gives its index.
+    /// Returns the step that a value refers to by name or by index, or nullptr.
     static SagaStep* stepOf(SagaInstance& chain, const CardValue& value)
     {
         const auto given = value["step"];
@@ -157,7 +158,8 @@ private:
             written.writeStatus = event.writeStatus;
             return;
         }
-        // Earlier attempts may lie before the events that are read.
+        // Prefer the event's attempt number to our count, because earlier attempts may be older
+        // than the events that were read.
         const auto attempt = value["attempt"].number();
         if (meaning == "ask" || meaning == "askUndo") {
             action.requestCount = std::max(action.requestCount + 1, attempt);
@@ -170,7 +172,8 @@ private:
         action.event = action.state == StepState::Asked ? event.id : action.event;
     }
 
-    /// Whether it is a write that a crash took, and its node has started without it.
+    /// Returns true if the event is a write that was lost in a crash, and the node has since
+    /// restarted.
     [[nodiscard]] bool isGone(const PastEvent& event) const
     {
         const auto* node = m_context.state.node(event.node);
@@ -178,7 +181,8 @@ private:
             && node->life != trace::Life::Crashed;
     }
 
-    /// Takes over what a service says of its step. Returns the deed that came last.
+    /// Updates a step from its service's record. Returns the step's action or its compensation,
+    /// whichever ran last.
     static StepExecution& takeEntry(SagaStep& step, const CardValue& entry)
     {
         for (const auto& touch : entry["touches"].elements()) {
@@ -217,7 +221,8 @@ private:
         }
     }
 
-    /// For a source that does not tell the state of the node where the chains begin.
+    /// Finds sagas in the services' records. This is needed if the run's source does not report the
+    /// state of the node that starts the sagas.
     void noteEntriesAlone()
     {
         for (const auto& node : m_context.state.nodes) {
@@ -227,7 +232,8 @@ private:
         }
     }
 
-    /// While there is room, each other type shows its newest chain, or its plan.
+    /// Adds a row for each saga type that is not shown yet, up to `maximum` rows. The row shows the
+    /// type's newest instance, or its definition if no instance is known.
     void addOtherTypes(std::vector<SagaInstance>& chains, std::size_t maximum) const
     {
         for (const auto& plan : m_plans.chains) {
@@ -289,8 +295,8 @@ private:
                                                                 : StepState::Asked;
     }
 
-    /// What the chain's leader knows fills the gaps in what the services say. `tries` are its
-    /// attempts at the step that is under way.
+    /// Completes a step from the orchestrator's status `mark`, where the service's record says
+    /// nothing. `tries` is the orchestrator's number of attempts at the current step.
     static void takeMark(SagaStep& step, const CardValue& mark, std::uint64_t tries)
     {
         auto& action = step.action;
@@ -314,7 +320,8 @@ private:
         }
     }
 
-    /// Without a leader nobody says which step is next. It follows from the others.
+    /// Infers the next step from the states of the other steps. A saga without an orchestrator has
+    /// no node that records which step is next.
     void conclude(SagaInstance& chain) const
     {
         for (auto& step : chain.steps) {
@@ -379,7 +386,8 @@ private:
         return numbers;
     }
 
-    /// By key: its value at that event, and all later ones.
+    /// Returns, for each key that the node changed, the value at event `since` and all later
+    /// values.
     [[nodiscard]] std::map<std::string, std::vector<std::string>>
     changesOf(NodeId node, std::uint64_t since) const
     {

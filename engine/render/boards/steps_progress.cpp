@@ -16,7 +16,8 @@ struct ProgressMark
     describe::Tone tone = describe::Tone::Neutral;
 };
 
-/// The field whose enumerators have tones is a step's state, and the first other one its name.
+/// Reads a step's name and state. The state is the enum field whose enumerators have tones, and the
+/// name is the first other field.
 ProgressMark progressMarkOf(const BoardContext& context, const describe::Value& step)
 {
     using describe::ShapeKind;

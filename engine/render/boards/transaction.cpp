@@ -51,7 +51,7 @@ private:
     static constexpr double minLane = 21;
     static constexpr std::size_t maxLanes = 3;
 
-    /// Rows keep their places, however many transactions share them.
+    /// Lays out one row per node. The rows' positions do not depend on the number of transactions.
     void layOutRows()
     {
         const double top = m_context.body.y + 19;
@@ -80,7 +80,7 @@ private:
         }
     }
 
-    /// If not all fit, those that take part come first.
+    /// Lays out compact rows. If not all nodes fit, the transaction's participants come first.
     void layOutManyRows(double top, double bottom)
     {
         if (static_cast<double>(m_nodes.size()) * 17 > bottom - top) {
@@ -127,7 +127,8 @@ private:
         }
     }
 
-    /// A hidden column keeps its place, so that nothing moves when a lesson reveals it.
+    /// Returns true unless a lesson hides the column. A hidden column keeps its space, so that
+    /// nothing moves when the lesson reveals it.
     [[nodiscard]] bool shows(Column column) const
     {
         static constexpr std::array parts{"votes", "decisions", "decisions", "locks"};
@@ -147,7 +148,8 @@ private:
         return rect;
     }
 
-    /// `meaning` names the field of the state that tells the event, if the board does not know it.
+    /// Draws a cell. A click on it leads to `event` or, without an event, to the last change of the
+    /// state field that `meaning` names.
     void cell(std::size_t row, std::size_t lane, Column column, const CellStyle& look,
               EventId event = {}, std::string_view meaning = {})
     {
@@ -173,7 +175,8 @@ private:
                            std::move(source));
     }
 
-    /// Reads one transaction's locks, so that those of others do not count as a change.
+    /// Returns a function that reads only one transaction's locks from a state, so that the locks
+    /// of other transactions do not count as a change.
     [[nodiscard]] decltype(CellSource::read) locksReader(std::string path,
                                                          std::uint64_t number) const
     {
@@ -210,7 +213,8 @@ private:
         } else if (coordinatesTransactions(m_context, node)) {
             drawCoordinator(row, lane, part);
         } else {
-            // Who has committed has voted yes, even if that is too long ago to be found.
+            // A participant that committed must have voted yes, even if the vote is older than the
+            // events that were read.
             const bool implied =
                 part.vote.kind == VoteKind::Nothing && part.decision.kind == VoteKind::Commit;
             drawVoteOrDecision(row, lane, Vote, implied ? VoteOrDecision{VoteKind::Yes} : part.vote,
@@ -333,7 +337,8 @@ private:
                            m_context.body.x + m_context.body.width - rect.x - 4);
     }
 
-    /// The texts of all keys if they fit into a cell, or else the number of keys.
+    /// Joins the keys' texts if they fit into the cell. Otherwise returns a count, such as "5
+    /// keys".
     [[nodiscard]] std::string folded(const std::vector<std::string>& texts, std::size_t all,
                                      Column column) const
     {
@@ -369,7 +374,7 @@ private:
              {}, "locks");
     }
 
-    /// An arrow to each lane that holds the key.
+    /// Draws an arrow from a waiting transaction to each transaction that holds a lock on the key.
     void drawWait(std::size_t row, std::size_t lane, const std::string& key)
     {
         const auto from = rectOf(row, lane, Locks);
@@ -394,7 +399,8 @@ private:
         return !part.writes.empty() && (part.installed || (part.open && !part.decision.isManual));
     }
 
-    /// What the transaction changes here. Without any change, the first lane has the node's data.
+    /// Draws the transaction's writes on this node. If no visible transaction changes the node's
+    /// data, the first lane shows the stored values instead.
     void drawData(std::size_t row, std::size_t lane, const NodeTransactionState& part)
     {
         constexpr std::size_t maxKeys = 6;
@@ -451,7 +457,8 @@ private:
         return false;
     }
 
-    /// Takes away all that wait for none of the rest. What remains waits in a circle.
+    /// Adds a caption if there is a deadlock. Repeatedly removes each transaction that waits for
+    /// none of the remaining ones. If any transactions remain, their waits contain a cycle.
     bool sayDeadlock()
     {
         std::set<std::uint64_t> stuck;
@@ -473,7 +480,8 @@ private:
                    ColorRole::Bad, Locks);
     }
 
-    /// "400 ms", or empty if that is unknown or too short to matter.
+    /// Returns the time since `since`, such as "400 ms". The text is empty if the time is unknown
+    /// or under 20 ms.
     [[nodiscard]] std::string ageOf(std::optional<Instant> since, NodeId id) const
     {
         const auto* node = m_context.state.node(id);
@@ -525,7 +533,7 @@ private:
         }
     }
 
-    /// Explains the marks that are in use.
+    /// Draws the legend for the markers that appear on the board.
     void drawKey()
     {
         std::vector<std::string> parts;
@@ -562,11 +570,12 @@ private:
     BoardContext& m_context;
     const Vocabulary& m_vocabulary;
     std::vector<const trace::NodeState*> m_nodes;
-    std::vector<TransactionSummary> m_shown; ///< an empty one before the first transaction
-    std::size_t m_count; ///< of the transactions, those without a lane included
+    /// Holds an empty summary if no transaction exists yet.
+    std::vector<TransactionSummary> m_shown;
+    std::size_t m_count; ///< the number of transactions, including those without a lane
     std::vector<double> m_tops{};
     double m_left = 0;
-    double m_height = 0; ///< of a cell
+    double m_height = 0; ///< the height of a cell
     bool m_threePhases = false;
     std::array<Rect, 5> m_columns{};
     std::array<bool, 4> m_signs{};

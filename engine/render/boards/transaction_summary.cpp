@@ -59,7 +59,8 @@ public:
 private:
     using VoteKind = VoteOrDecision::Kind;
 
-    /// A message repeats what a record has said, and must not hide what became of the record.
+    /// Records a vote or decision. A message that only repeats a logged vote or decision is
+    /// ignored, so that the cell keeps showing the status of the disk write.
     static void take(VoteOrDecision& position, VoteKind is, const PastEvent& event)
     {
         if (!position.isManual && (position.kind != is || event.kind == Kind::Write)) {
@@ -181,7 +182,7 @@ private:
         const CardValue state(m_context, &node.state);
         for (const auto* meaning : {"coordinated", "branches"}) {
             for (const auto& each : state[meaning].pairs()) {
-                // What a crashed node had in memory keeps nobody waiting by itself.
+                // A crashed node's in-memory state does not keep a transaction open.
                 auto& life = m_lifetimes[each.first.number()];
                 life.open = life.open || node.life != trace::Life::Crashed;
             }
@@ -287,7 +288,8 @@ private:
     std::set<NodeId> m_coordinators{};
     std::map<std::uint64_t, TransactionSummary> m_all{};
     std::map<std::uint64_t, ActivitySpan> m_lifetimes{};
-    std::map<std::pair<NodeId, std::string>, std::string> m_values{}; ///< as the past leaves them
+    /// The value of each node's keys after replaying the past events.
+    std::map<std::pair<NodeId, std::string>, std::string> m_values{};
 };
 
 } // namespace

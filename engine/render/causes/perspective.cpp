@@ -46,7 +46,7 @@ void replaceOtherMembers(Perspective& seen, const trace::Trace& trace,
         auto& node = *byEvent.at(event);
         if (const auto* then = state.node(node.id)) {
             node = *then;
-            node.timers.clear(); // they would run on in the picture
+            node.timers.clear(); // otherwise the picture would show them still running
             node.unsyncedWrites = 0;
         }
         return true;

@@ -225,7 +225,7 @@ ValueHistorySearch::ValueHistorySearch(trace::TracePtr trace,
     : m_trace(std::move(trace))
     , m_states(std::move(states))
     , m_reference(std::move(reference))
-    // The state at an act is that before the act's effects.
+    // The state at an Act event does not include the act's effects yet, so start one event earlier.
     , m_remaining(last && (*m_trace)[last].kind == trace::Kind::Act ? last.value - 1 : last.value)
 {
 }
@@ -237,7 +237,7 @@ std::vector<ValueChange> ValueHistorySearch::searchEarlier()
         return {};
     }
     auto before = m_remaining - std::min(m_remaining, m_rangeSize);
-    // An act stays in one range with the step that it begins.
+    // Never split the range between an Act event and the step that it triggers.
     while (before > 0 && (*m_trace)[EventId(before)].kind == trace::Kind::Act) {
         --before;
     }

@@ -7,7 +7,8 @@ namespace lightcone::render {
 namespace {
 
 constexpr double stepClearance = 2.5; ///< between an arrow and a step that the arrow passes
-constexpr double gapMargin = stepClearance + 1; ///< from a step to a path's crossing of the lane
+/// The minimum distance between a step and the point where a path crosses the step's lane.
+constexpr double gapMargin = stepClearance + 1;
 
 Rect crossAt(Point centre)
 {
@@ -109,7 +110,8 @@ bool ArrowRouter::overlaps(const ArrowPath& path) const
         != path.end();
 }
 
-/// An arrow may graze the dots on the lanes of its own ends, because it meets those lanes anyway.
+/// Returns true if the segment touches a step other than the arrow's own ends. Dots on the sender's
+/// and the receiver's lanes are ignored, because the arrow must touch those lanes anyway.
 bool ArrowRouter::passesStep(const Request& request, Point from, Point to) const
 {
     const auto [low, high] = std::minmax(request.fromLane, request.toLane);
@@ -158,7 +160,7 @@ bool ArrowRouter::isStraightFree(const Request& request) const
         && !liesOnArrow(request.from, request.to);
 }
 
-/// Returns the first x from the given one on at which a path can cross the lane.
+/// Returns the smallest position at or after `x` where a path can cross the lane.
 double ArrowRouter::nextGap(std::size_t lane, double x) const
 {
     const auto& steps = m_steps[lane];
@@ -183,9 +185,10 @@ double ArrowRouter::previousGap(std::size_t lane, double x) const
     return x;
 }
 
-/// Returns a path that crosses the lanes before the channel as early as possible, follows the
-/// channel, and crosses the other lanes as late as possible. `track`, from -1 to 1, shifts the path
-/// within the channel.
+/// Returns a path through a channel, which is the space between two adjacent lanes. The path
+/// crosses the lanes before the channel as early as possible, follows the channel, and crosses the
+/// other lanes as late as possible. `track`, from -1 to 1, shifts the path vertically within the
+/// channel.
 std::optional<ArrowPath> ArrowRouter::pathThrough(const Request& request, std::size_t channel,
                                                   double track) const
 {
@@ -236,7 +239,7 @@ std::optional<ArrowPath> ArrowRouter::pathThrough(const Request& request, std::s
     return path;
 }
 
-/// Leaves out each corner that the path does not need.
+/// Returns the path without the corners that it does not need to avoid steps and other arrows.
 ArrowPath ArrowRouter::straightened(const Request& request, const ArrowPath& path) const
 {
     ArrowPath result{path.front()};
@@ -281,7 +284,7 @@ std::optional<ArrowPath> ArrowRouter::bentPath(const Request& request) const
     std::optional<ArrowPath> best;
     std::size_t bestCost = 0;
     for (const double track : {0.0, -0.6, 0.6, -1.0, 1.0, -0.3, 0.3}) {
-        // The channels beside the arrow's ends come first.
+        // Try the channels next to the receiver and the sender first.
         for (std::size_t i = 0; i < std::min(distance, maxChannels); ++i) {
             const auto corners =
                 pathThrough(request, i % 2 == 0 ? distance - 1 - i / 2 : i / 2, track);

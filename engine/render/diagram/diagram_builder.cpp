@@ -81,7 +81,8 @@ bool DiagramBuilder::mayFormRound(EventId send) const
         && !isBackground(send) && voiceOf(m_trace, send) != Voice::Routine;
 }
 
-/// A round is shown if its request is, and if its step is no background.
+/// Selects the rounds to draw. A round is drawn if its request is visible and is not background
+/// traffic.
 void DiagramBuilder::chooseRounds()
 {
     const auto& rounds = m_rounds.rounds();
@@ -90,7 +91,7 @@ void DiagramBuilder::chooseRounds()
     for (std::size_t i = 0; i < rounds.size() && m_selection.hasRoundRows; ++i) {
         const auto& round = rounds[i];
         const auto request = m_rounds.firstRequestOf(i);
-        // A node that crashes before its first request has asked nobody.
+        // If a node crashed before it sent the round's first request, the round is not drawn.
         const bool endsInCrash = round.end && m_trace[round.end].kind == Kind::Crash;
         const bool isVisible = request ? !isBackground(request) && showsAnyRequestLike(request)
                                        : !endsInCrash && !isBackground(round.begin)
@@ -119,7 +120,8 @@ void DiagramBuilder::chooseRounds()
     }
 }
 
-/// A lesson may hide the first receiver of a broadcast, and show the others.
+/// Returns true if the request's step sent any visible message of the same type. A lesson may hide
+/// the first receiver of a broadcast and show the others.
 bool DiagramBuilder::showsAnyRequestLike(EventId request) const
 {
     const auto step = m_trace[request].cause;
@@ -181,7 +183,7 @@ void DiagramBuilder::addEvent(EventId id)
     }
 }
 
-/// Adds a dot. The event's node must have a lane.
+/// Adds a step without a label, which is drawn as a dot. The event's node must have a lane.
 DiagramStep& DiagramBuilder::addStep(EventId id)
 {
     const auto& event = m_trace[id];
@@ -256,7 +258,8 @@ void DiagramBuilder::addOwnStep(EventId id)
     }
     auto label = changeOf(id);
     if (label.texts.empty() && !shows(id) && !m_diagram.steps.empty()) {
-        return; // A visible message of this step gets a step of its own.
+        // If this step sends a visible message, addMessage() adds a step for that message.
+        return;
     }
     auto& step = addStep(id);
     step.isTimer = m_trace[id].kind == Kind::Timer && shows(id) && m_capabilities.seesRequests
@@ -265,7 +268,8 @@ void DiagramBuilder::addOwnStep(EventId id)
     applyLabel(step, std::move(label));
 }
 
-/// A note names its step only if nothing else does. The label of a message replaces the note.
+/// Uses a note as the label of its step, unless the step already has a label. The label of a
+/// message that the step sends later replaces the note.
 void DiagramBuilder::addNote(EventId id)
 {
     const auto& event = m_trace[id];
@@ -299,7 +303,8 @@ void DiagramBuilder::addNote(EventId id)
     m_hasProvisionalText = true;
 }
 
-/// The cuts of a partition share one step.
+/// Adds a step for a fault or another landmark event. The simultaneous link cuts of a partition
+/// share one step.
 void DiagramBuilder::addLandmark(EventId id)
 {
     const auto& event = m_trace[id];
@@ -334,8 +339,8 @@ void DiagramBuilder::addLandmark(EventId id)
     }
 }
 
-/// A simulated crash loses the writes that no Sync has covered. Of a real process, that is not
-/// known: the operating system may still write them.
+/// Marks the steps whose unsynced writes were lost in a simulated crash. Nothing is marked for a
+/// real process, because the operating system may still write the data to disk.
 void DiagramBuilder::markLostWrites(EventId crash)
 {
     if (!m_capabilities.seesStart || !m_capabilities.seesCauses || m_diagram.steps.empty()) {

@@ -18,8 +18,8 @@ constexpr double intervalMargin = 12;
 constexpr double minIntervalWidth = 44;
 constexpr double unbounded = std::numeric_limits<double>::max() / 4;
 
-/// Longer arrows never move their step, so that a step's position does not depend on events far
-/// outside the picture.
+/// An arrow longer than this never pushes its target step to the right. A step's position then does
+/// not depend on events far outside the picture.
 constexpr double maxPushingLength = 280;
 
 double densityFactorOf(StepDensity density)
@@ -90,7 +90,8 @@ public:
     }
 
 private:
-    /// A figure cannot scroll, so what began before its first step enters at its left edge.
+    /// Returns the x from which an arrow starts if it was sent before the first step. An exported
+    /// figure cannot scroll, so there the arrow enters at the left edge.
     [[nodiscard]] double leftOfEarlierSteps() const
     {
         return m_geometry.rowWidth > 0 ? 0 : DiagramLayout::farLeft;
@@ -129,7 +130,8 @@ private:
         }
     }
 
-    /// Returns x, or the beginning of the next row if something of that width does not fit there.
+    /// Returns `x` if an item of this width fits into the current row of a wrapped figure.
+    /// Otherwise returns the start of the next row.
     [[nodiscard]] double withinRow(double x, double width) const
     {
         const double row = m_geometry.rowWidth;
@@ -195,8 +197,8 @@ private:
         m_layout.steps.push_back(std::move(placed));
     }
 
-    /// The step that decides a round stands so far right that the round's label fits into the
-    /// bracket. The next round can then use the same row.
+    /// Returns the x of a step that may end a round. The step moves right until the round's label
+    /// fits into the round's bracket, so that the next round can use the same row.
     [[nodiscard]] double afterRounds(std::size_t step, double x, double width) const
     {
         constexpr double minRoundWidth = RoundRows{.hasTwoLines = true}.labelWidth() + 8;
@@ -222,7 +224,8 @@ private:
         return route(index, {x, y}, mayPush ? 42 : 0, width);
     }
 
-    /// Finds the path of an arrow whose head is at `head` or further right. Returns the head's x.
+    /// Routes an arrow, and moves its head to the right of `head` if necessary. Returns the head's
+    /// x.
     double route(std::size_t index, Point head, double maxPush, double width)
     {
         constexpr double pushStep = 7;
@@ -235,12 +238,12 @@ private:
                 path = {request.from, request.to};
             }
         }
-        // Only an end that may move can move out of the way of other arrows.
+        // An arrow can avoid overlapping other arrows only if its head is allowed to move right.
         const bool mayMove = arrow.target
             ? m_diagram.steps[*arrow.target].density != StepDensity::Background
             : maxPush > 0;
         const double maxDetour = mayMove ? maxPushingLength : 0;
-        // Behind all steps, each lane has a gap.
+        // To the right of all steps, every lane can be crossed, so the search can stop there.
         const double limit = m_maxRight + 12 * static_cast<double>(m_lanes.count + 1);
         for (request.to.x = head.x; !path;
              request.to.x = withinRow(request.to.x + 2 * pushStep, width)) {
@@ -258,7 +261,7 @@ private:
         return m_layout.arrows[index].back().x;
     }
 
-    /// A lost message ends in the channel before its receiver, soon after it has left.
+    /// Places a lost message. Its arrow is short, and ends with a cross before the receiver's lane.
     void placeLoss(std::size_t index)
     {
         const auto& arrow = m_diagram.arrows[index];
@@ -271,7 +274,7 @@ private:
             ? std::min(m_lanes.boxHeight / 2 + 7, m_lanes.spacing / 2)
             : m_lanes.spacing / 2;
         const double y = target - std::copysign(away, target - tail.y);
-        // The cross stands behind the crash or the cut that may have caused the loss.
+        // Place the cross to the right of the crash or link cut that may have caused the loss.
         const double cause =
             arrow.end == ArrowEnd::LostAtReceiver ? m_laneLeft[arrow.toLane] : m_faultLeft;
         Point cross{std::max(tail.x + 8 + 0.12 * std::abs(y - tail.y), cause + 22), y};
@@ -288,7 +291,8 @@ private:
         m_maxRight = std::max(m_maxRight, x);
     }
 
-    /// A stub ends in the channel beside its step. It is steeper for a more distant receiver.
+    /// Places a short arrow that only points towards its receiver, and ends between two lanes. The
+    /// arrow is steeper if the receiver is further away.
     void placeStub(std::size_t index)
     {
         const auto& arrow = m_diagram.arrows[index];
@@ -307,7 +311,7 @@ private:
         auto& placed = m_layout.rounds[index];
         placed = {std::nullopt, left, unbounded, unbounded};
         const double labelWidth = m_geometry.roundRows.labelWidth();
-        // A row whose round is over comes first, and otherwise the row with the oldest round.
+        // Prefer a row whose last round has ended. Otherwise take the row with the oldest round.
         std::optional<std::size_t> best;
         double bestLeft = unbounded;
         for (std::size_t row = 0; row < m_rowRounds.size(); ++row) {
@@ -365,8 +369,8 @@ private:
         return chip;
     }
 
-    /// Places the choices of each lane from left to right. If they do not fit, they get their short
-    /// labels, and the last ones are left out.
+    /// Places the choices for manual stepping on each lane, from left to right. If they do not fit,
+    /// they get their short labels, and the last choices are left out.
     void placeChoices()
     {
         constexpr double countWidth = 28;
@@ -416,7 +420,7 @@ private:
             const double head = m_layout.end + 12;
             if (const auto chip = chipLefts.find(i); chip != chipLefts.end() && arrow.isExpanded) {
                 route(i, {chip->second, y}, 0, 0);
-            } else if (arrow.end == ArrowEnd::Arrives) { // after the last step
+            } else if (arrow.end == ArrowEnd::Arrives) { // the message arrives after the last step
                 route(i, {m_layout.end - DiagramLayout::farLeft, y}, 0, 0);
             } else if (arrow.end == ArrowEnd::InFlight && withinRow(head, 0) == head
                        && (arrow.isExpanded || (!arrow.source && m_geometry.rowWidth > 0))) {
@@ -443,7 +447,7 @@ private:
     double m_minLeft = 0; ///< the left edge of the newest step
     double m_maxRight = 0;
     double m_topRowRight = -unbounded;
-    double m_faultLeft = -unbounded; ///< of the newest fault of the network
+    double m_faultLeft = -unbounded; ///< the x of the newest network fault
     std::size_t m_nextInterval = 0;
     bool m_isInInterval = false;
 };

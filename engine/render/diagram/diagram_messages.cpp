@@ -49,7 +49,8 @@ void DiagramBuilder::addMessage(EventId id)
     auto line = m_capabilities.readsLines ? labelOfLogLine(m_trace, id, m_vocabulary) : StepLabel{};
     auto name = line.texts.empty() ? nameOfMessage(id, label, source) : std::string();
     const bool hasOwnText = !stamp.empty() || !line.texts.empty();
-    // An earlier box cannot grow, because later steps would have to move.
+    // Add a new box for the label unless the sender's box is the newest step. An earlier box cannot
+    // grow, because later steps would have to move.
     if (!source || hasOwnText || (!name.empty() && !isNewest(source))) {
         const bool joinsNewest = isNewest(source) && m_diagram.steps.back().texts.empty();
         if (!joinsNewest) {
@@ -93,7 +94,8 @@ std::optional<std::size_t> DiagramBuilder::sourceOf(EventId id, const MessageLab
             step && m_trace[event.cause].kind == Kind::Request && m_sentBy.contains(*step);
         return isRetry ? std::nullopt : step;
     }
-    // A real system's broadcast has no common cause, but its messages have one label.
+    // In a real system's trace, the messages of a broadcast have no common cause. They are
+    // recognised by their equal labels.
     if (m_diagram.steps.empty()) {
         return std::nullopt;
     }
@@ -103,14 +105,14 @@ std::optional<std::size_t> DiagramBuilder::sourceOf(EventId id, const MessageLab
     return continues ? std::optional(m_diagram.steps.size() - 1) : std::nullopt;
 }
 
-/// Returns the text with which the sender's box names a message. The text is empty if a round,
-/// the step's own change or the client's box says enough.
+/// Returns the message's label for the sender's box. The label is empty if the message is already
+/// explained by a round's title, by the step's own label or by the client's box.
 std::string DiagramBuilder::nameOfMessage(EventId id, const MessageLabel& label,
                                           std::optional<std::size_t> source) const
 {
     const auto& event = m_trace[id];
     const auto* step = source ? &m_diagram.steps[*source] : nullptr;
-    // "restarts" does not say what the node sends.
+    // A box that only shows a fault, such as "restarts", still needs the message's label.
     const bool hasOnlyFault =
         step != nullptr && step->icon && step->texts.size() == 1 && label.voice != Voice::Routine;
     const bool isNamed = !hasOnlyFault && step != nullptr && hasLabel(*step)
@@ -135,7 +137,7 @@ std::string DiagramBuilder::nameOfMessage(EventId id, const MessageLabel& label,
     if (!isNamed) {
         return label.text;
     }
-    // A lesson's boxes have only roles and reasons, which do not say what is sent.
+    // In a lesson, a step's label has only a role or a reason, so add the message's label to it.
     constexpr std::size_t maxTexts = 2;
     const bool addsNews = stagingOf(m_vocabulary) != Staging{} && isNewest(source)
         && step->texts.size() < maxTexts
@@ -232,7 +234,8 @@ void DiagramBuilder::addArrival(EventId id)
     }
 }
 
-/// The box of the refusing step has the reason.
+/// Labels a client's step with the response. A delivered refusal is shortened, because the box of
+/// the refusing step already shows the reason.
 void DiagramBuilder::nameResponse(DiagramStep& step, EventId id)
 {
     const auto label = labelOf(m_trace, id, m_vocabulary);
@@ -299,7 +302,7 @@ void DiagramBuilder::addResponse(EventId id)
     }
 }
 
-/// Adds the node's end of an operation that stands for a message.
+/// Adds the dot on the node's lane for a client operation that is drawn as an arrow.
 void DiagramBuilder::addDot(EventId id, std::size_t lane)
 {
     const auto& event = m_trace[id];

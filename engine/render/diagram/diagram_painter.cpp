@@ -53,7 +53,7 @@ void paintDot(Drawing& drawing, const DiagramStep& step, const Rect& rect)
                 step.hitTarget, step.prominence == Prominence::Dimmed);
 }
 
-/// Counts that would overlap are added up.
+/// A count of folded items. Counts whose labels would overlap are merged into their sum.
 struct MergedCount
 {
     double x = 0;
@@ -139,7 +139,7 @@ bool DiagramPainter::isInside(double left, double right) const
     return left >= m_view.left && right <= m_view.right;
 }
 
-/// Lanes can be scrolled out of the picture.
+/// Returns false if the lane is scrolled out of the picture.
 bool DiagramPainter::showsLane(std::size_t lane) const
 {
     const double y = m_geometry.lanes.y(lane);
@@ -194,7 +194,8 @@ void DiagramPainter::paintForeground(Drawing& drawing) const
         }
     }
     paintChoices(drawing);
-    if (m_geometry.lanes.count > 0 && !showsLane(0)) { // Arrows reach into the header.
+    // Cover the arrows of scrolled-out lanes, which would reach into the header.
+    if (m_geometry.lanes.count > 0 && !showsLane(0)) {
         drawing.add(
             RectItem{{m_view.left, 0, m_view.right - m_view.left, m_geometry.headerHeight()},
                      0,
@@ -337,7 +338,8 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
     const auto& rows = m_geometry.roundRows;
     const double left = placed.left + m_view.offset;
     const double right = placed.right + m_view.offset;
-    // In a wrapped figure, only a long rest of a bracket repeats the round's name.
+    // In a wrapped figure, a bracket that continues in the next row repeats the round's title only
+    // if the remaining part is long enough.
     const bool mayStick =
         m_geometry.rowWidth <= 0 || !round.end || right >= m_view.left + rows.labelWidth();
     if (!placed.row || left > m_view.right || right < m_view.left + 8) {
@@ -374,7 +376,8 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
         }
         return fits ? width : 0;
     };
-    // A label that the picture's edge cuts off is left out, and not shortened.
+    // The available width ignores the picture's edge, so a label that crosses the edge is left out
+    // instead of being shortened.
     const double room = std::min(placed.labelLimit - placed.left - 6, 2 * rows.labelWidth());
     const double size = std::min(m_geometry.fontSize, 12.0);
     const double titleWidth = add(
@@ -390,7 +393,7 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
     }
 }
 
-/// Folded rounds are counted in the top row, unless a fault has its label there.
+/// Draws the counts of folded rounds in the top row. A count moves right to avoid a fault's label.
 void DiagramPainter::paintFoldedRounds(Drawing& drawing) const
 {
     constexpr double width = 76;

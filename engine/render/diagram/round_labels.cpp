@@ -20,7 +20,8 @@ bool hasRenamedRequest(const Round& round, const Vocabulary& vocabulary)
         && stagingOf(vocabulary).messageNames.contains(round.card->request);
 }
 
-/// Returns the names of the missing voters if the round needs each of them, and they are few.
+/// Returns the names of the peers whose votes are missing, if the quorum needs all of them and
+/// there are at most two. Otherwise returns an empty string.
 std::string requiredPeersOf(const trace::RunInfo& about, const Round& round, EventId at,
                             const Vocabulary& vocabulary)
 {
@@ -66,9 +67,11 @@ std::string roundResultOf(const trace::Trace& trace, const Round& round, EventId
 {
     const auto count = round.countAt(at);
     if (round.card == nullptr && count == 0) {
-        return {}; // Without marks, nothing says that replies are expected.
+        // The protocol has not declared this round, so it may expect no replies.
+        return {};
     }
-    // A lesson that renames the request has not introduced the protocol's terms.
+    // A lesson that renames the request has not introduced the protocol's terms, so show only the
+    // numbers.
     const std::string_view words = round.card == nullptr ? "{1} of {2} replied"
         : hasRenamedRequest(round, vocabulary)           ? "{1} of {2}"
                                                          : std::string_view(round.card->tally);
@@ -81,7 +84,7 @@ std::string roundResultOf(const trace::Trace& trace, const Round& round, EventId
     case RoundOutcome::Refused:
         return fillNumbered(vocabulary.translate("refused: {1}"), {tally});
     case RoundOutcome::Abandoned:
-        // Peers may have done more than the round's node has heard of.
+        // Say "counted", because more peers may have agreed than the round's node has heard from.
         return fillNumbered(vocabulary.translate("abandoned: {1} of {2} counted"),
                             {counted, voters});
     case RoundOutcome::Open:

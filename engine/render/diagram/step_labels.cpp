@@ -54,7 +54,7 @@ StepLabel roleLabelOf(const trace::Trace& trace, EventId step, const StepContext
 {
     using describe::Tone;
     const auto [now, before] = roleChangeAt(trace, step);
-    // A node that has only just started is not in trouble.
+    // An alarming initial role is normal for a node that has just started, so it gets no label.
     if (now == nullptr || now->life != trace::Life::Up
         || (trace[step].kind == Kind::Start && now->tone == Tone::Bad)) {
         return {};
@@ -66,7 +66,7 @@ StepLabel roleLabelOf(const trace::Trace& trace, EventId step, const StepContext
     if ((!isNotableRole(*now) && !stepsDown) || (context.isBackground && keepsEpoch)) {
         return {};
     }
-    // A card may have one name for several roles, or for all.
+    // The card may give several roles the same name. A change between such roles gets no label.
     const auto nameOf = [&](trace::LaneChange change) {
         change.epoch = 0;
         return roleLabel(trace.about(), change, vocabulary);
@@ -83,7 +83,8 @@ StepLabel roleLabelOf(const trace::Trace& trace, EventId step, const StepContext
         context.isAtRound ? colorOf(now->tone) : roleColor(trace.about(), *now, vocabulary));
 }
 
-/// Prefers a committed entry to an appended one.
+/// Returns the last change that is not an overwrite, or nullptr. The changes are sorted by kind, so
+/// a commit is preferred to an append.
 const LogChange* mainChangeOf(std::span<const LogChange> changes)
 {
     const LogChange* main = nullptr;
@@ -126,7 +127,8 @@ StepLabel milestoneOf(const trace::Trace& trace, EventId step, const StepContext
     return {};
 }
 
-/// An entry has no number here, because the boards use a number for its epoch.
+/// Builds a step's label from its log changes. The entry's index is not shown, because on the
+/// boards a number next to an entry means its epoch.
 StepLabel logLabelOf(const trace::Trace& trace, EventId step, std::span<const LogChange> changes,
                      const Vocabulary& vocabulary)
 {
@@ -152,7 +154,7 @@ StepLabel logLabelOf(const trace::Trace& trace, EventId step, std::span<const Lo
     if (!changes.empty() && changes.front().kind == LogChange::Kind::Overwritten) {
         add(changes.front());
     }
-    // The arrow into the box carries the appended entry, so that entry matters more than a commit.
+    // Prefer an appended entry to a commit, because the arrow into this box carries that entry.
     const auto appended = std::find_if(changes.rbegin(), changes.rend(), [](const auto& change) {
         return change.kind == LogChange::Kind::Appended;
     });
@@ -173,7 +175,8 @@ StepLabel reasonLabelOf(const trace::Trace& trace, EventId step, const Vocabular
                                                                   : ColorRole::Muted);
 }
 
-/// Returns the line of a log, or an empty text if an earlier event has the same line.
+/// Returns the source log line of an imported event. Returns an empty string if the card has a
+/// label for the message, or if the event's cause already shows the same line.
 std::string lineOf(const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];

@@ -22,7 +22,8 @@ DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& b
         return {vocabulary.translate("stopped"), vocabulary.translate("{} stops"),
                 vocabulary.translate("stops")};
     }
-    // Nobody has seen how the process of a real node ended, unless an act ended it.
+    // For a real node, the trace does not show how the process ended unless an injected fault ended
+    // it. So say "down" instead of "crashed".
     if (!source.seesStart && !begin.cause) {
         return {vocabulary.translate("down"), vocabulary.translate("{} is down"),
                 vocabulary.translate("down")};

@@ -22,7 +22,7 @@ ItemsByKey byKey(const Drawing& drawing)
     return items;
 }
 
-/// The point by which a shape moves.
+/// Returns the reference point by which a shape's movement is measured.
 struct AnchorVisitor
 {
     Point operator()(const LineItem& line) const { return line.to; }
@@ -46,7 +46,7 @@ struct FadeVisitor
     void operator()(LineItem& line) const { line.stroke.opacity *= share; }
     void operator()(ArcItem& arc) const { arc.stroke.opacity *= share; }
     void operator()(TextItem& text) const { text.opacity *= share; }
-    /// Painters keep a picture of each mark's size, so there are few sizes.
+    /// Round to whole sizes, because painters cache one image per icon size.
     void operator()(IconItem& mark) const { mark.size = std::ceil(mark.size * share); }
     template <class Area>
     void operator()(Area& area) const
@@ -56,7 +56,7 @@ struct FadeVisitor
     }
 };
 
-/// The new item, moved back by that share of the way to the old one.
+/// Returns the new item, moved towards the old item's position by the fraction `back`.
 DrawingItem glided(const DrawingItem& old, const DrawingItem& item, double back)
 {
     const auto from = std::visit(AnchorVisitor{}, old.shape);
@@ -99,7 +99,8 @@ Drawing blend(const Drawing& from, const Drawing& to, double share)
     if (share >= 1) {
         return to;
     }
-    // Things arrive in the first half, so that they can be read while they still glow.
+    // Items reach their positions in the first half of the animation, so that they can be read
+    // while their glow is still visible.
     const double half = std::clamp(2 * share, 0.0, 1.0);
     const double eased = half * half * (3 - 2 * half);
     auto before = byKey(from);

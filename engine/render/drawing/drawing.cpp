@@ -82,7 +82,7 @@ double toRect(Point point, const Rect& rect)
     return std::hypot(dx, dy);
 }
 
-/// The distance of a point from what is painted; 0 inside it.
+/// Computes the distance from a point to a shape. The distance is 0 inside the shape.
 struct DistanceVisitor
 {
     Point point;
@@ -235,7 +235,7 @@ HitTarget Drawing::hitTest(Point point, double slack) const
         const bool area = !std::holds_alternative<LineItem>(item->shape)
             && !std::holds_alternative<PathItem>(item->shape);
         if (away == 0 && area) {
-            // An item above, slightly beside the point, wins over an item below it.
+            // A near miss of an item on top wins over a direct hit of an item below.
             return best <= slack ? nearest : item->hitTarget;
         }
         if (away <= slack && away < best) {

@@ -10,7 +10,7 @@ namespace lightcone::render {
 
 namespace {
 
-/// The length in bytes of the character that begins there.
+/// Returns the length in bytes of the UTF-8 character that begins at byte `at`.
 std::size_t lengthOf(const std::string& text, std::size_t at)
 {
     std::size_t end = at + 1;
@@ -28,8 +28,8 @@ bool joinsNumberAndUnit(std::string_view text, std::size_t blank)
         && (unit == "s" || unit == "ms" || unit == "min");
 }
 
-/// Parts that no line break divides: words with the space behind them, and Chinese characters.
-/// Punctuation stays with what it follows.
+/// Splits a text into the pieces between possible line breaks: words with their trailing space, and
+/// single Chinese characters. Closing punctuation stays with the preceding piece.
 std::vector<std::string> partsOf(const std::string& text)
 {
     constexpr std::array<std::string_view, 8> closing{"。", "，", "、", "：",
@@ -88,7 +88,7 @@ TextItem fitText(const TextMeasure& measure, TextItem item, double room, double 
     if (width() <= room) {
         return item;
     }
-    // A little smaller is better than shorter.
+    // Prefer a slightly smaller font to a shortened text.
     if (item.size - 1 >= minimum && measure.width(item.text, item.face, item.size - 1) <= room) {
         item.size -= 1;
         return item;

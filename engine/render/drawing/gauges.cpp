@@ -9,12 +9,12 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr double maxTallyDots = 40; ///< a longer tally is a bar
+constexpr double maxTallyDots = 40; ///< a larger tally is drawn as a bar instead of dots
 constexpr std::size_t gaugesInBandRow = 4;
 constexpr double bandScale = 1.7;
 constexpr double bandMargin = 8;
 
-/// Short of words, a value is a datum and has the type of data.
+/// Returns true for a short text with an equals sign, such as "x=1". It gets the data typeface.
 bool resemblesData(const std::string& text)
 {
     return text.find('=') != std::string::npos && std::ranges::count(text, ' ') <= 2;
@@ -129,7 +129,8 @@ Drawing drawGaugeBand(std::span<const Gauge> gauges, const Staging& staging, dou
     for (const auto* gauge : shown) {
         widest = std::max(widest, measure.width(gauge->text, Typeface::UiBold, 12.5) + 40);
     }
-    // Steps of 50 keep the boxes still while their numbers change.
+    // Round the width up to a multiple of 50, so that the boxes do not move when their numbers
+    // change.
     const double requested = std::ceil(widest / 50) * 50 + gap;
     const double room = std::max(1.0, width - 2 * bandMargin);
     const double scale = std::clamp(room / (count * requested), 1.2, bandScale);

@@ -14,7 +14,8 @@ using trace::Kind;
 
 namespace {
 
-/// A file's payload has no C++ type, so the answers that all protocols share are known by name.
+/// A payload loaded from a file has no C++ type, so the responses that all protocols share are
+/// recognised by name.
 constexpr std::string_view refusalName = "Refusal";
 constexpr std::string_view redirectName = "Redirect";
 
@@ -51,7 +52,8 @@ ColorRole typeColor(const node::Payload& payload, Channel channel)
     return colorOf(tone);
 }
 
-/// The Send behind a message's event; none for other events.
+/// Returns the Send event of the message that this event belongs to, or no event if it is not a
+/// message event.
 EventId sendBehind(const trace::Trace& trace, EventId id)
 {
     while (id && trace[id].kind != Kind::Send) {
@@ -62,14 +64,15 @@ EventId sendBehind(const trace::Trace& trace, EventId id)
     return id;
 }
 
-/// The event's own payload, or that of its Send.
+/// Returns the event's own payload, or else the payload of its Send event.
 const node::Payload* payloadAt(const trace::Trace& trace, EventId id)
 {
     const auto send = trace[id].payload ? id : sendBehind(trace, id);
     return send ? trace[send].payload.get() : nullptr;
 }
 
-/// The voice of a message that its step and the step's own message give it.
+/// Adjusts the voice of a reply to its context. A reply is a refusal if its step recorded a
+/// refusal, and it is routine if it answers a routine message such as a heartbeat.
 Voice voiceInContext(const trace::Trace& trace, EventId id, Voice own)
 {
     const auto send = sendBehind(trace, id);
@@ -88,7 +91,8 @@ Voice voiceInContext(const trace::Trace& trace, EventId id, Voice own)
     return answersRoutine ? Voice::Routine : own;
 }
 
-/// A step's notes follow it at once, between its other effects.
+/// Returns the step's first note as a reason for a refusal. The notes are among the step's effects,
+/// which directly follow the step in the trace.
 std::optional<node::Reason> firstNoteOf(const trace::Trace& trace, EventId step)
 {
     for (auto id = step.value + 1; id <= trace.size() && trace[EventId(id)].cause == step; ++id) {
@@ -111,8 +115,9 @@ bool isLabelled(const node::Payload& payload, Channel channel, const Vocabulary&
                                        : !labels.except.contains(payload.name());
 }
 
-/// The lesson's name for a message; nullptr if it has none. A type that is only sometimes a
-/// heartbeat or a refusal keeps its words then, because the new name is meant for its other use.
+/// Returns the lesson's name for a message, or nullptr. Some message types serve several purposes.
+/// For example, an append request can also be a heartbeat. Its heartbeats and refusals keep their
+/// own labels, because the lesson's name is meant for the main purpose.
 const std::string* newNameOf(const trace::RunInfo& about, const node::Payload& payload, Voice voice,
                              const Vocabulary& vocabulary)
 {
@@ -200,7 +205,8 @@ MessageLabel labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vo
     if (event.kind == Kind::Reply
         && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
         && (payload == nullptr || payload->name() == refusalName)) {
-        return {vocabulary.translate("timed out"), ColorRole::Muted}; // it may still take effect
+        // The outcome is unknown: the request may still take effect.
+        return {vocabulary.translate("timed out"), ColorRole::Muted};
     }
     if (payload == nullptr) {
         return {event.kind == Kind::Reply ? vocabulary.translate("unknown") : "?",

@@ -25,7 +25,7 @@ constexpr double textSize = 12.5;
 constexpr double lineHeight = 17;
 constexpr double minColumn = 300; ///< a column's width before it is enlarged
 
-/// Makes the samples. Each has the sizes and inks of the real mark.
+/// Builds the legend's samples, with the same sizes and colours as in the real picture.
 class LegendSampleBuilder
 {
 public:
@@ -87,7 +87,7 @@ private:
     const TextMeasure& m_measure;
 };
 
-/// "candidate, leader": the roles whose cards have a thick border.
+/// Returns the names of the roles whose cards have a thick border, such as "candidate, leader".
 std::string rolesInCharge(const describe::Shape& state, const Vocabulary& terms)
 {
     const auto role = state.fieldWith(Facet::Role);
@@ -245,7 +245,7 @@ Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double
             + 6);
         whole += heights.back();
     }
-    // Each column is filled from above until it has its part of the whole height.
+    // Fill each column from the top until it holds its share of the total height.
     Drawing drawing;
     double x = 0;
     double y = 0;

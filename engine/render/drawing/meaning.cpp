@@ -136,7 +136,7 @@ std::string dataDisplayName(const std::string& name, const Vocabulary& vocabular
     return found != renames.end() ? found->second : name;
 }
 
-/// The card's words for the command that an entry carries; nothing if it has none.
+/// Returns the card's label for the command in a log entry, or nullopt if there is no such label.
 std::optional<std::string> ValueFormatter::commandIn(const Value& entry,
                                                      const Vocabulary& vocabulary) const
 {

@@ -7,7 +7,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t longestShownName = 15; ///< bytes: an IPv4 address stays whole
+constexpr std::size_t longestShownName = 15; ///< in bytes; long enough for an IPv4 address
 constexpr std::string_view nameJoints = ".-_:/@ ";
 
 using NameList = std::vector<std::string>;
@@ -27,7 +27,7 @@ std::string portIn(const std::string& name)
     return has ? name.substr(colon) : std::string();
 }
 
-/// Without scheme, domain and port. The dots of an address begin no domain.
+/// Returns the host name without scheme, domain and port. An IPv4 address is kept whole.
 std::string hostIn(std::string name)
 {
     if (const auto scheme = name.find("://"); scheme != std::string::npos) {
@@ -38,8 +38,8 @@ std::string hostIn(std::string name)
     return isAddress ? name : name.substr(0, name.find('.'));
 }
 
-/// The parts of each name from the first to the last in which any two differ, and as many parts
-/// before them as fit.
+/// Removes the common suffix of the names, and as much of their common prefix as is needed to make
+/// them short. Names are only cut at separators such as "-" and ".".
 NameList differingParts(NameList names)
 {
     const auto first = names.front();
@@ -70,7 +70,7 @@ NameList differingParts(NameList names)
     return names;
 }
 
-/// Keeps the beginning and the end of a name that is still long.
+/// Shortens a long name by replacing its middle with an ellipsis.
 std::string withoutMiddle(const std::string& name)
 {
     constexpr std::size_t kept = longestShownName / 2;

@@ -15,7 +15,8 @@ namespace {
 
 constexpr double dimmedOpacity = 0.22;
 
-/// Two decimals are precise enough, and identical on every machine.
+/// Formats a number with at most two decimals, which is precise enough and gives the same output on
+/// every machine.
 std::string number(double value)
 {
     if (!std::isfinite(value)) {
@@ -31,7 +32,8 @@ std::string number(double value)
     return text == "-0" ? "0" : text;
 }
 
-/// Escapes a text for XML. Control characters and all else that XML 1.0 forbids become U+FFFD.
+/// Escapes a text for XML. Control characters and other characters that XML 1.0 forbids become
+/// U+FFFD.
 std::string escaped(std::string_view text)
 {
     std::string out;

@@ -44,7 +44,7 @@ bool isEmpty(const Value& held)
         || (isContainer(held) && held.children().empty());
 }
 
-/// A number or a node is shown with its field's name: "hints 3", "voted for n1".
+/// Summarises a field. A number or a node gets the field's name, as in "hints 3" or "voted for n1".
 std::string fieldSummary(const std::string& name, const Value& held, Facet facet,
                          const describe::NodeNames& names, const Vocabulary& vocabulary)
 {
@@ -70,7 +70,8 @@ std::string fieldSummary(const std::string& name, const Value& held, Facet facet
     return withoutBraces(describe::brief(held, names));
 }
 
-/// A few keys with their concurrent values: "x=2  y=5|6". Empty for any other value.
+/// Formats a small map from keys to concurrent versions, such as "x=2  y=5|6". Returns an empty
+/// string for any other value.
 std::string versionsSummary(const Value& map, const describe::NodeNames& names)
 {
     constexpr std::size_t maxKeys = 3;
@@ -105,7 +106,8 @@ std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view 
         return whole->second;
     }
     for (const auto& [old, now] : staging.phrases) {
-        // A label passes here twice, and "copy of {}" also fits "copy {}".
+        // A label can be translated twice, and must not be renamed twice. For example, if "copy {}"
+        // is renamed to "copy of {}", the result matches the old pattern again.
         if (rewriteByPattern(now, old, now) && rewriteByPattern(text, now, now)) {
             return std::string(text);
         }
@@ -116,7 +118,8 @@ std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view 
     return std::nullopt;
 }
 
-/// Replaces whole words: the nodes' own names by the lesson's, or `back`.
+/// Replaces the nodes' original names with the lesson's names, or the reverse if `back` is true.
+/// Only whole words are replaced.
 std::string withNodeNames(std::string_view text, const Renames& names, bool back)
 {
     const auto isLetter = [text](std::size_t at) {
@@ -177,7 +180,8 @@ std::string Vocabulary::translate(std::string_view text) const
     if (!found && phrases) {
         found = phrases->find(text);
     }
-    if (!found && phrases) { // a template may expect a name without a blank
+    // Retry with the original node names, because a pattern may not match a name with a space.
+    if (!found && phrases) {
         found = phrases->find(withNodeNames(text, staging->nodeRenames, true));
     }
     return withNodeNames(found ? std::string_view(*found) : text, staging->nodeRenames, false);
@@ -206,7 +210,7 @@ std::string Vocabulary::payloadSummary(const node::Payload& payload,
                                        const describe::NodeNames& names) const
 {
     const auto value = payload.describe();
-    // A file's payload has no C++ type, so the refusal is known by its name.
+    // A payload loaded from a file has no C++ type, so a refusal is recognised by its name.
     const auto* reason = phrases && payload.name() == "Refusal" ? value.find("reason") : nullptr;
     if (reason != nullptr && reason->kind() == ShapeKind::Text) {
         if (const auto translation = phrases->find(reason->asText())) {

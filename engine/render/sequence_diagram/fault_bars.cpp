@@ -67,7 +67,7 @@ private:
     struct Lane
     {
         trace::LaneChange life{};
-        std::optional<std::size_t> bar{}; ///< the one that lasts
+        std::optional<std::size_t> bar{}; ///< the index of the lane's open bar
     };
 
     static bool isOfLink(const trace::Event& event)
@@ -75,14 +75,15 @@ private:
         return event.kind == EventKind::Cut || event.kind == EventKind::Heal;
     }
 
-    /// Messages may be lost between the cuts of one partition.
+    /// Returns true if `next` belongs to the same partition or repair as `first`. Dropped messages
+    /// may appear between the link cuts of one partition.
     static bool goesOn(const trace::Event& first, const trace::Event& next)
     {
         return isOfLink(first) && next.at == first.at
             && (next.kind == first.kind || next.kind == EventKind::Drop);
     }
 
-    /// Returns whether a link or the life of a lane has changed.
+    /// Applies an event. Returns true if it changed a link or the up/down state of a lane's node.
     bool take(EventId id, const trace::Event& event)
     {
         bool changes = isOfLink(event);
@@ -126,7 +127,9 @@ private:
         }
     }
 
-    /// Each cut link is told at one end, and at few nodes: the smaller side of a partition.
+    /// Chooses the nodes whose bars report the cut links, and returns each with its unreachable
+    /// peers. Nodes with the most cut links are chosen first, so a partition is reported on its
+    /// smaller side.
     [[nodiscard]] Peers cutOff() const
     {
         Peers left;
@@ -171,7 +174,8 @@ private:
         return text;
     }
 
-    /// Without a text if nothing is wrong with the node.
+    /// Returns the bar for the node's current fault. The bar's text is empty if the node is
+    /// healthy.
     [[nodiscard]] SequenceDiagram::StateBar barOf(NodeId node, const trace::LaneChange& life,
                                                   const Peers& cut, EventId now) const
     {
@@ -197,7 +201,7 @@ private:
             : SequenceDiagram::StateBar{};
     }
 
-    /// Returns whether a bar has begun or ended.
+    /// Ends and starts bars to match the current faults. Returns true if any bar changed.
     bool renewBars(EventId now)
     {
         auto& bars = m_diagram.bars;
@@ -225,8 +229,8 @@ private:
     const Vocabulary& m_vocabulary;
     std::optional<trace::RunInfo> m_renamed;
     std::map<NodeId, Lane> m_lanes{};
-    std::set<std::pair<NodeId, NodeId>> m_cuts{}; ///< from and to
-    std::uint64_t m_read = 0; ///< of the lane changes
+    std::set<std::pair<NodeId, NodeId>> m_cuts{}; ///< each pair is (from, to)
+    std::uint64_t m_read = 0; ///< the number of lane changes read so far
 };
 
 } // namespace

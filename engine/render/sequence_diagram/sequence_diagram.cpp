@@ -68,13 +68,14 @@ private:
                 m_seesClients || (event.kind == EventKind::Send && isClient(event.node));
             m_until = std::max(m_until, id);
         }
-        // A wait that has not ended outlasts the last event.
+        // A wait that is still open extends the diagram beyond its last event.
         if (!m_requested.waits.empty()) {
             m_until = std::max(m_until, lastBefore(m_requested.waits.back().to));
         }
     }
 
-    /// A message that arrives long after the strand counts as under way.
+    /// Finds the delivery or loss of each message. A message that arrives long after the diagram's
+    /// last event is shown as in flight.
     void findEnds()
     {
         static constexpr Duration grace = std::chrono::milliseconds(100);
@@ -134,8 +135,9 @@ private:
         }
     }
 
-    /// Within a wait, messages that begin alike are repeats. Elsewhere they must be equal, and
-    /// answer equal ones.
+    /// Adds a row for a message, or counts the message as a repeat of an earlier row. During a
+    /// wait, messages of one type are repeats if their labels have the same first word. Outside a
+    /// wait, their short labels must be equal, and so must those of the messages that they answer.
     void addMessage(EventId id, EventId end, NodeId from, NodeId to)
     {
         const auto& event = m_trace[id];
@@ -166,7 +168,7 @@ private:
         }
     }
 
-    /// The cuts of a partition are one note.
+    /// Adds a note for a fault or another landmark. The link cuts of a partition share one note.
     void addLandmark(EventId id, const trace::Event& event)
     {
         auto& rows = m_diagram.rows;
@@ -184,7 +186,8 @@ private:
         }
     }
 
-    /// Only a lead is news, and a role that a timer begins.
+    /// Adds a note if the event gives a node a leading role, or if a timer starts a new role, as
+    /// when a follower becomes a candidate.
     void addRole(EventId id)
     {
         const auto& changes = m_trace.lanes();
@@ -199,7 +202,7 @@ private:
         }
     }
 
-    /// Odd within a wait.
+    /// Returns the number of wait boundaries up to the instant. The number is odd during a wait.
     [[nodiscard]] std::size_t periodOf(Instant at) const
     {
         std::size_t period = 0;
@@ -209,7 +212,8 @@ private:
         return period;
     }
 
-    /// Repeats keep the words that they have in common.
+    /// Appends the row, or merges it into an earlier row with the same `likeness`. A merged row
+    /// keeps only the leading words that all its texts share.
     void fold(Row row, std::string likeness)
     {
         auto& rows = m_diagram.rows;
@@ -285,7 +289,8 @@ private:
         }
     }
 
-    /// Arrivals at that instant are before it, and what they lead to is not.
+    /// Returns the last event that counts as before the instant. Messages that arrive exactly at
+    /// the instant count as before it, but the sends and replies that they trigger do not.
     [[nodiscard]] EventId lastBefore(Instant at) const
     {
         const auto last = std::min(trace::eventAt(m_trace, at), m_last);
@@ -302,7 +307,7 @@ private:
         return last;
     }
 
-    /// The times without a row that are long beside the whole.
+    /// Returns the intervals without any row that are long compared with the whole diagram.
     [[nodiscard]] std::vector<SequenceEvents::WaitInterval> gaps() const
     {
         std::set<Instant> instants{m_trace[m_until].at};
@@ -342,12 +347,15 @@ private:
     const SequenceEvents& m_requested;
     const Vocabulary& m_vocabulary;
     EventId m_last;
-    EventId m_until{}; ///< where the strand ends
-    std::map<EventId, EventId> m_events{}; ///< for a Send: where it ends
-    bool m_seesClients = false; ///< their messages; otherwise requests and replies stand in
+    EventId m_until{}; ///< the diagram's last event
+    /// The selected events. A Send maps to its Deliver or Drop event.
+    std::map<EventId, EventId> m_events{};
+    /// True if the trace has the clients' messages. Otherwise Request and Reply events are drawn
+    /// instead.
+    bool m_seesClients = false;
     std::set<NodeId> m_nodes{};
     std::size_t m_atOnce = 0;
-    /// The place of the row that takes its repeats.
+    /// For each group of repeated rows, the index of the row that represents the group.
     std::map<std::tuple<std::size_t, NodeId, NodeId, Row::DeliveryOutcome, std::string>,
              std::size_t>
         m_folds{};

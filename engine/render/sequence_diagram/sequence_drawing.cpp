@@ -12,7 +12,7 @@ namespace {
 class SequenceDrawer
 {
 public:
-    /// `height` is 0 if the drawing may be as high as it likes. `wrapWidth` is 0 for a single row.
+    /// `height` is 0 if the height is unlimited. `wrapWidth` is 0 for a single row.
     SequenceDrawer(const SequenceDiagram& diagram, double height, double wrapWidth,
                    const TextMeasure& measure)
         : m_diagram(diagram)
@@ -28,7 +28,8 @@ public:
         layOut(rows, height, wrapWidth);
         rows.count = usedRoundRows(m_layout);
         layOut(rows, height, wrapWidth);
-        // A wrapped figure gets closer lanes until its rows fit on a page, below its text.
+        // Move the lanes of a wrapped figure closer together until all rows fit on one page, below
+        // the page's text.
         constexpr double pageHeight = 900;
         constexpr double minSpacing = 27;
         while (wrapWidth > 0 && m_spacing > minSpacing
@@ -42,7 +43,7 @@ public:
     [[nodiscard]] double rowWidth() const { return m_geometry.rowWidth; }
     [[nodiscard]] double lastStepEnd() const { return m_layout.end - 18; }
 
-    /// Draws the part of the layout that begins at `from`.
+    /// Draws the part of the layout that begins at x = `from`.
     [[nodiscard]] Drawing draw(double from, double width, EventId cursor) const
     {
         Drawing drawing{width, m_geometry.height, {}};
@@ -113,7 +114,7 @@ private:
         }
     }
 
-    /// Outlines the step that has the event, or that sends its message.
+    /// Outlines the step that contains the cursor's event, or that sent the event's message.
     void drawCursor(Drawing& drawing, DiagramViewport view, EventId cursor) const
     {
         const auto& arrows = m_diagram.picture.arrows;
@@ -138,7 +139,8 @@ private:
     const SequenceDiagram& m_diagram;
     const TextMeasure& m_measure;
     double m_left = 40; ///< where the lanes begin
-    double m_spacing = m_diagram.lanes.size() > 8 ? 34 : 48; ///< unless the height is given
+    /// The lane spacing if no height is given.
+    double m_spacing = m_diagram.lanes.size() > 8 ? 34 : 48;
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;
 };

@@ -10,7 +10,8 @@
 namespace lightcone::render {
 namespace {
 
-/// A step of the figure may begin a round that belongs to another exchange.
+/// Removes the rounds that have no arrow in the diagram. A step in the figure may start a round
+/// that belongs to a different exchange.
 void removeRoundsWithoutArrows(MessageDiagram& picture)
 {
     std::map<std::size_t, std::size_t> newIndexes;
@@ -112,7 +113,7 @@ private:
             }
             return;
         }
-        // The row of a step is its new role, which the box of that step names.
+        // A row for a step reports a role change. The step's own box already shows the new role.
         if (row.node && (trace::isStep(event) || isOperation)) {
             m_events.insert(row.event);
             return;
@@ -134,7 +135,7 @@ private:
              .color = row.color});
     }
 
-    /// The messages of a broadcast are consecutive events.
+    /// Returns true if the message is part of a broadcast, whose Send events are consecutive.
     [[nodiscard]] bool isBroadcast(EventId send) const
     {
         const auto isSibling = [&](std::uint64_t number) {
@@ -148,8 +149,8 @@ private:
         return isSibling(send.value - 1) || isSibling(send.value + 1);
     }
 
-    /// Adds the messages that left together with a drawn message, and the replies to them. An
-    /// exchange with fewer peers would look like a smaller quorum.
+    /// Adds the other messages of each drawn broadcast, and the replies to them. Otherwise the
+    /// quorum would look smaller than it is.
     void completeBroadcasts()
     {
         constexpr Duration grace = std::chrono::milliseconds(100);
@@ -182,7 +183,8 @@ private:
         });
     }
 
-    /// A bar's label is a box at the bar's beginning. It replaces the step of the fault itself.
+    /// Adds a box with each bar's label at the start of the bar. The box replaces the fault's own
+    /// step.
     void addBars()
     {
         auto& steps = m_selection.extraSteps;

@@ -37,7 +37,7 @@ void drawAnomalyBadge(TimelineFrame& frame, Point at, const std::string& text, b
                       target);
 }
 
-/// It bends to its left, so that the two arrows of a cycle of two stay apart.
+/// Draws a numbered arrow that curves to its left, so that two opposite arrows do not overlap.
 void drawAnomalyArrow(TimelineFrame& frame, Point from, Point to, std::size_t number,
                       const HitTarget& target)
 {
@@ -73,7 +73,8 @@ void drawAnomalyArrow(TimelineFrame& frame, Point from, Point to, std::size_t nu
     drawAnomalyBadge(frame, at(0.5), std::to_string(number), false, target);
 }
 
-/// Draws the bars, and returns where their labels go. What is out of view stands at the edge.
+/// Draws the operations' bars, and returns the positions for their labels. An operation outside the
+/// view is placed at the edge.
 std::vector<Point> drawAnomalyOperations(TimelineFrame& frame,
                                          const trace::Explanation& explanation)
 {
@@ -108,7 +109,7 @@ struct AnomalyLine
     Typeface face = Typeface::Ui;
 };
 
-/// Breaks a text into lines of at most that width, at blanks if it has any.
+/// Wraps a text into lines of at most `width` pixels, at spaces where possible.
 void addAnomalyLines(const TimelineFrame& frame, const AnomalyLine& whole, double width,
                      std::vector<AnomalyLine>& lines)
 {
@@ -129,7 +130,8 @@ void addAnomalyLines(const TimelineFrame& frame, const AnomalyLine& whole, doubl
     }
 }
 
-/// At the right edge, unless the operations are there. Where the room ends, sentences come first.
+/// Draws the anomaly's explanation at the right edge, unless the operations are there. If space
+/// runs out, the list of operations is cut before the explaining sentences.
 void drawAnomalyCard(TimelineFrame& frame, const trace::Explanation& explanation,
                      const std::vector<Point>& places, const HitTarget& target)
 {
@@ -181,8 +183,9 @@ struct ShownAnomaly
     trace::Explanation explanation{};
 };
 
-/// The anomaly whose violation is the event, or else the first that has the event as a request or
-/// reply. A verdict stands at the end of its run.
+/// Returns the anomaly that the selected event reports, or else the first anomaly that involves the
+/// event as a request or reply. Only the end of the trace is searched, because the checker appends
+/// its results there.
 std::optional<ShownAnomaly> anomalyAt(const trace::Trace& trace, EventId selected)
 {
     constexpr std::uint64_t longestVerdict = 2'000; // events

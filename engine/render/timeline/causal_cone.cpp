@@ -12,8 +12,8 @@ namespace {
 
 using trace::isLocal;
 
-/// Follows the causes of events that belong to no node (a copy of a message, a user's act) to an
-/// event that does, or to `apex`.
+/// Follows the chain of causes past events that belong to no node, such as a duplicated message or
+/// a user's action. Returns the first event that belongs to a node, or `apex` if that comes first.
 EventId originOf(const trace::Trace& trace, EventId id, EventId apex)
 {
     while (id && id != apex && !isLocal(trace[id])) {
@@ -22,7 +22,8 @@ EventId originOf(const trace::Trace& trace, EventId id, EventId apex)
     return id;
 }
 
-/// The event on another node that caused this one: a message's sending, or a client's request.
+/// Returns the event's cause if it is on another node, such as a Send or a client's request.
+/// Otherwise returns no event.
 EventId fromElsewhere(const trace::Trace& trace, const trace::Event& event, EventId apex)
 {
     const auto cause = originOf(trace, event.cause, apex);
@@ -39,7 +40,7 @@ CausalCone CausalCone::pastOf(const TimelineIndex& index, EventId apex)
     }
     const auto& trace = index.trace();
     cone.m_apex = apex;
-    // An event that belongs to no node has its cause's past.
+    // An event that belongs to no node has the same causal past as its cause.
     const auto origin = originOf(trace, apex, {});
 
     auto& past = cone.m_pastTo;

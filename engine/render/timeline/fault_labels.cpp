@@ -28,7 +28,7 @@ std::string targetName(const OverviewFrame& frame, const faults::actions::NodeRe
 FaultLabels labelsOfCutLink(const Vocabulary& words, const std::string& from, const std::string& to,
                             bool isOneWay, bool isConnection)
 {
-    // A connection is lost whichever direction drops its packets.
+    // A connection is lost even if only one direction drops packets, so its label has no arrow.
     const auto link = from + (isOneWay && !isConnection ? "→" : "–") + to;
     return isConnection
         ? FaultLabels{fillPlaceholders(words.translate("the connection {} is lost"), {link}), link}
@@ -66,8 +66,8 @@ FaultLabels labelsOfSides(const OverviewFrame& frame, const CutLinks& cuts)
     return texts;
 }
 
-/// Returns the state of the network if only these faults cut links when they begin, or else
-/// nullptr.
+/// Returns the cut links at the moment when these faults begin. Returns nullptr if other faults
+/// also cut links at that moment.
 const CutLinks* cutsMadeBy(const OverviewFrame& frame, std::span<const Fault* const> together)
 {
     // On a real system, the links are cut a moment after the action.
@@ -174,14 +174,16 @@ std::string labelOfLinkChange(const OverviewFrame& frame,
         ? fillPlaceholders(words.translate("links of {}"), {targetName(frame, *change.from)})
         : targetName(frame, *change.from) + (change.oneWay ? "→" : "–")
             + targetName(frame, *change.to);
-    // The event has all settings of the link, also those that other faults have changed.
+    // The event lists all settings of the link, including those that other faults have changed. If
+    // other faults are active, show only this fault's settings.
     const bool showsEvent = effect.kind == trace::Kind::Link
         && (change.settings.empty() || frame.index.faultSeries().linkChangeCountAt(effect.at) <= 1);
     return links + ": "
         + (showsEvent ? trace::conditionText(effect) : faults::actions::toText(change.settings));
 }
 
-/// A full disk crashes its node at the next write, and the fault then lasts until the restart.
+/// Returns true if a disk fault has crashed its node. A full disk crashes the node at its next
+/// write, and the fault then lasts until the restart.
 bool hasStoppedItsNode(const OverviewIndex& index, const faults::actions::FaultOccurrence& fault)
 {
     return verbOf(fault.act) == Verb::SetDisk && fault.nodes.size() == 1
@@ -205,7 +207,7 @@ FaultLabels labelsOfFaults(const OverviewFrame& frame, std::span<const Fault* co
 {
     const auto& first = together.front()->first();
     const auto verb = together.front()->kind();
-    // A repeated line that names a role can hit another node each time.
+    // A repeated fault that targets a role, such as the leader, can hit a different node each time.
     if (std::ranges::any_of(together.front()->occurrences,
                             [&](const auto& each) { return each.nodes != first.nodes; })) {
         const std::string word(cardOf(verb).word);

@@ -41,7 +41,7 @@ FaultSeriesIndex::FaultSeriesIndex(const trace::Trace& trace,
                                    std::shared_ptr<const analysis::requests::FaultList> list)
     : m_list(std::move(list))
 {
-    // For each kind and target, the series by the ends of their last faults.
+    // For each fault kind and target, maps the end time of each series to the series' index.
     std::map<std::pair<faults::actions::Verb, std::vector<NodeId>>,
              std::multimap<Instant, std::size_t>>
         byTarget;

@@ -126,7 +126,7 @@ void LogChangeCache::read(const trace::Trace& trace, const trace::StateSource& s
     }
     visitAroundSteps(
         trace, states, unread, [&](EventId step, const LogFields& before, const LogFields& after) {
-            // A restarted node reads its log from the disk, and appends nothing.
+            // A restarted node reloads its log from disk. Those entries must not count as appended.
             const bool isKnown = after.log.exists()
                 && (before.log.exists() || trace[step].kind == trace::Kind::Start);
             m_changes[step] = isKnown ? logChangesBetween(before, after) : std::vector<LogChange>();

@@ -13,10 +13,11 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr double overviewTop = 26; ///< below the ruler
+constexpr double overviewTop = 26; ///< the y below the ruler
 constexpr double gapLabelRow = 17;
 
-/// `base`: of the row for its words.
+/// Shades the time before the fork, in which two compared runs are identical. `base` is the
+/// baseline of the label.
 void drawFork(OverviewFrame& frame, Instant fork, double base)
 {
     const auto& scale = frame.scale;
@@ -259,7 +260,7 @@ Drawing drawOverview(const OverviewIndex& index, const TimeScale& scale,
     drawGrid(frame.drawing, scale);
     drawRuler(frame.drawing, scale, about, options.vocabulary, measure);
 
-    // Faults take more rows only from what seven lanes do not need.
+    // Faults get more than one row only if space remains after up to seven node lanes.
     const auto lanes = static_cast<double>(std::min<std::size_t>(about.members.size(), 7));
     const double faultsTop = hasAnswers ? drawStallRow(frame, overviewTop) : overviewTop;
     const double rows = std::clamp((bottom - faultsTop - 20 * lanes) / 22, 1.0, 4.0);

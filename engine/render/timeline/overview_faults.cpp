@@ -28,15 +28,17 @@ struct RowBar
     double to = 0;
     const TimeSpans* spans = nullptr; ///< nullptr if the fault is only planned
     SpanBar range{}; ///< the bar's part of `spans`
-    const FaultSeries* series = nullptr; ///< has `spans`; nullptr for a mark
-    std::vector<const Fault*> together{}; ///< the first fault, and those with the same times
+    const FaultSeries* series = nullptr; ///< the owner of `spans`; nullptr for a mark
+    /// The first fault, and other faults with the same start and end.
+    std::vector<const Fault*> together{};
     std::string markLabel{};
     NodeId node{};
     std::vector<SpanBar> segments{};
     const ScheduledFault* planned = nullptr;
     std::vector<SpanBar> plannedSegments{};
     std::size_t row = 0;
-    std::vector<RowBar> crowd{}; ///< the bars that found no row, and are drawn as part of this one
+    /// Bars that did not fit into any row, and are drawn as part of this bar.
+    std::vector<RowBar> crowd{};
 
     [[nodiscard]] bool repeats() const
     {
@@ -129,8 +131,9 @@ public:
     }
 
 private:
-    /// A protocol's card labels the faults that the protocol defines. Such an episode begins with
-    /// the Act, or with the Reply to the Act's Request, which may have been queued.
+    /// Reads the labels of protocol-specific faults from their episodes. Such an episode begins at
+    /// the fault's Act event, or at the Reply to the request that the Act made. That request may
+    /// have been queued first.
     void readEpisodes()
     {
         const auto& trace = m_frame.index.trace();
@@ -233,7 +236,7 @@ private:
         return bars;
     }
 
-    /// Unlike OverviewFrame::x(), this does not stop at the run's end.
+    /// Returns the x of an instant. Unlike OverviewFrame::x(), it is not clamped to the run's end.
     [[nodiscard]] double plannedX(Instant at) const
     {
         const auto& scale = m_frame.scale;
@@ -287,7 +290,7 @@ private:
             const auto [low, high] = wanted.equal_range({latest.from, fault->kind()});
             auto match = std::find_if(
                 low, high, [&](const auto& each) { return each.second->act == latest.act; });
-            match = match != high ? match : low; // the line may name a role
+            match = match != high ? match : low; // the scenario may name a role instead of a node
             if (match != high) {
                 found.emplace(match->second, &*fault);
                 wanted.erase(match);
@@ -311,7 +314,7 @@ private:
         for (const auto& planned : schedule) {
             const FaultTimetable timetable(planned);
             const auto* fault = begun.contains(&planned) ? begun.at(&planned) : nullptr;
-            // Without a simulated fault, a line at the very end of the run has yet to run.
+            // A fault scheduled exactly at the run's end is still pending if it was not simulated.
             const auto first = fault == nullptr
                 ? timetable.begunAt(m_frame.end - Duration(1))
                 : timetable.begunAt(m_frame.end) - (fault->to() ? 0 : 1);
@@ -330,7 +333,8 @@ private:
         std::ranges::stable_sort(bars, {}, &RowBar::from);
     }
 
-    /// A violation near the plot's right edge needs space on its left, or its label is lost.
+    /// Returns the free width that a bar needs on its left. A violation near the right edge of the
+    /// plot must put its label there.
     [[nodiscard]] double widthNeededBefore(const RowBar& bar) const
     {
         if (bar.spans != &m_frame.index.violations()) {
@@ -341,8 +345,8 @@ private:
         return bar.to + width > m_frame.scale.width ? width : 0;
     }
 
-    /// Each bar takes the first row that is free. If none is, it joins the last bar of the last
-    /// row.
+    /// Assigns each bar to the first free row. If no row is free, the bar is merged into the last
+    /// bar of the last row.
     [[nodiscard]] std::vector<RowBar> inRows(std::vector<RowBar> bars, std::size_t maxRows) const
     {
         std::vector<RowBar> placed;
@@ -375,7 +379,7 @@ private:
                                                 : labelsOfFaults(m_frame, together);
     }
 
-    /// Returns the labels of the bar without its crowd.
+    /// Returns the bar's own labels, ignoring the bars that were merged into it.
     [[nodiscard]] FaultLabels ownLabelsOf(const RowBar& bar) const
     {
         const auto& words = m_frame.vocabulary;
@@ -391,7 +395,7 @@ private:
                 label = fillPlaceholders(words.translate("{}, {} times"), {label, times});
             }
         } else if (bar.range.count > 1) {
-            // Faults that are drawn as one need not have the same settings.
+            // Merged faults may have different settings, so use a label without settings.
             const auto verb = bar.series != nullptr ? bar.together.front()->kind() : Verb::Other;
             if (cutsLinks(verb)) {
                 labels = {words.translate("links cut")};
@@ -474,7 +478,8 @@ private:
             }
         }
         m_frame.labels.reserve(rect);
-        // All of a fault's name beside its bar says more than a part of it within.
+        // Only the full label is tried inside the bar here, because a full label next to the bar is
+        // better than a shortened label inside.
         const auto& segments = bar.segments.empty() ? bar.plannedSegments : bar.segments;
         const bool hasSegments = bar.repeats() && bar.crowd.empty() && !segments.empty();
         const auto inside =
@@ -484,7 +489,8 @@ private:
         }
     }
 
-    /// Across the segments of a repeated fault, the label needs a plate.
+    /// Draws the label inside the whole bar. A label that spans the segments of a repeated fault
+    /// gets a background, so that it stays readable.
     bool labelAcross(const UnlabelledBar& bar)
     {
         const bool fits = m_frame.labelInside(bar.rect, bar.labels, ColorRole::Bad, bar.target);
@@ -559,7 +565,8 @@ private:
                    bar.plannedSegments.empty() ? bar.range.to : bar.plannedSegments.back().to, y);
         auto segments = bar.segments;
         for (const auto& planned : bar.plannedSegments) {
-            // An occurrence that lasts beyond the run's end has no handles at that end.
+            // Join the simulated and the planned part of an occurrence, so that it gets no drag
+            // handles at the run's end.
             if (!segments.empty() && planned.from <= segments.back().to) {
                 segments.back().to = std::max(segments.back().to, planned.to);
             } else {

@@ -28,7 +28,7 @@ void endSpan(TimeSpans& spans, Instant at)
     }
 }
 
-/// Ends the span that lasts, and begins another one if the state is there.
+/// Ends the open span, and begins a new span if `isThere` is true.
 void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
 {
     endSpan(spans, at);
@@ -37,7 +37,7 @@ void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
     }
 }
 
-/// The newest span that began at or before `to`, if it reaches `from`.
+/// Returns the newest span that began at or before `to`, or nullptr if it ended by `from`.
 const TimeSpan* newestSpanIn(const TimeSpans& spans, Instant from, Instant to)
 {
     const auto after = std::ranges::upper_bound(spans, to, {}, &TimeSpan::from);
@@ -81,7 +81,7 @@ void OverviewIndex::grow(EventId last)
                 event.kind == Kind::Note ? trace::laneAtContact(*m_trace, id) : std::nullopt) {
             takeLanes(id);
             indexLifecycleEvent(id, lane->node,
-                                lane->life); // also if nothing else is known of the node
+                                lane->life); // even if the node has no other events
             indexLaneChange(*lane);
         }
     });
@@ -95,7 +95,7 @@ void OverviewIndex::grow(EventId last)
 
 void OverviewIndex::indexEvent(EventId id, const trace::Event& event)
 {
-    // A partition first heals the links of the previous one.
+    // Skip Heal events, because a new partition first heals the links of the previous partition.
     if (trace::isFaultOrRepair(event.kind) && event.kind != Kind::Heal && event.cause
         && trace()[event.cause].kind == Kind::Act) {
         m_effects.try_emplace(event.cause, id);
@@ -188,7 +188,8 @@ void OverviewIndex::flushPendingCuts()
     }
     const auto at = trace()[id].at;
     auto& spans = m_cutStates;
-    // The trace may have been published in the middle of a partition's cuts.
+    // The previous call may have seen only some of a partition's cuts, because a trace can be
+    // published at any event. Replace the span that it created.
     if (!spans.empty() && spans.back().from == at) {
         id = spans.back().event;
         spans.pop_back();
@@ -236,7 +237,8 @@ void OverviewIndex::indexLifecycleEvent(EventId id, NodeId node, Life life)
             renewSpan(spans, id, trace()[id].at, isThere);
         } else if (isThere && trace()[id].kind == Kind::Crash
                    && trace()[spans.back().event].kind == Kind::Note) {
-            // The crash explains a silence that has just begun.
+            // If the node became unresponsive only just before the crash, the crash takes over that
+            // span. Otherwise the crash starts a new span.
             if (trace()[id].at - spans.back().from < trace::silentAfter) {
                 spans.back().event = id;
             } else {
@@ -251,7 +253,8 @@ void OverviewIndex::indexLaneChange(const trace::LaneChange& change)
     if (!change.event) {
         return;
     }
-    if (change.life != Life::NotStarted) { // otherwise a removal, which ends roles and absences
+    // NotStarted means that the node was removed, which ends its roles and absences below.
+    if (change.life != Life::NotStarted) {
         m_started.insert(change.node);
     }
     indexLifecycleEvent(change.event, change.node, change.life);
@@ -263,7 +266,7 @@ void OverviewIndex::indexLaneChange(const trace::LaneChange& change)
         spans.back().lastEpoch = change.epoch;
         return;
     }
-    // A node that restarts has its old role until its first step has ended.
+    // A restarted node reports its old role until its first step ends. Drop that zero-length span.
     if (lasts && spans.back().from == at) {
         spans.pop_back();
     }
@@ -325,7 +328,8 @@ std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index,
     const auto* cuts =
         cut != nullptr ? &index.cutsOf(static_cast<std::size_t>(cut - partitions.data())) : nullptr;
     std::vector<std::vector<NodeId>> groups;
-    // Nodes that were only busy fold too if the lanes are still too many.
+    // If there are still too many lanes, a second pass also groups the nodes that only had a busy
+    // role or a role that has ended.
     for (const bool foldsBusy : {false, true}) {
         std::map<std::tuple<std::uint32_t, std::string, std::size_t>, std::vector<NodeId>> equal;
         for (const auto& member : index.trace().about().members) {

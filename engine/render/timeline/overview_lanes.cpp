@@ -1,4 +1,5 @@
-// The overview's lanes: a band for each role that stands out, and for each time a node was down.
+// The overview's lanes have a band for each notable role, and for each interval in which a node was
+// down.
 #include "engine/render/drawing/absence.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/utilisation.h"
@@ -16,19 +17,19 @@ using trace::Life;
 
 namespace {
 
-constexpr double readablePitch = 19; ///< with less room, equal lanes fold
+constexpr double readablePitch = 19; ///< below this pitch, equal lanes are merged
 constexpr double minOverviewPitch = 15;
 constexpr double widestOverviewPitch = 56;
 
-/// One member, or several whose lanes would look the same.
+/// A lane for one member, or for several members whose lanes would look the same.
 struct OverviewLane
 {
     std::vector<NodeId> nodes{};
-    int rank = 0; ///< the lanes with the highest rank keep their room
-    bool isRest = false; ///< of nodes that differ, but found no room
+    int rank = 0; ///< if space is short, the lanes with the highest ranks are kept
+    bool isRest = false; ///< true for the lane that collects all nodes that did not fit
 };
 
-/// "balancer" is no news on the lane of a balancer.
+/// Returns true for the node's configured role, such as "balancer", which needs no band.
 bool isFixedRole(const trace::RunInfo& about, NodeId node, std::uint16_t role)
 {
     const auto member = std::ranges::find(about.members, node, &node::Member::id);
@@ -39,7 +40,8 @@ bool isFixedRole(const trace::RunInfo& about, NodeId node, std::uint16_t role)
 std::vector<SpanBar> roleBars(const OverviewFrame& frame, NodeId node)
 {
     const auto& spans = frame.index.rolesOf(node);
-    // A meter says more than the roles that requests bring, and the story tells those that matter.
+    // A node with a meter gets no role bands. Its roles change with each request, and the run's
+    // episodes report the important ones.
     if (frame.index.meters().trackOf(node) != nullptr) {
         return {};
     }
@@ -47,7 +49,8 @@ std::vector<SpanBar> roleBars(const OverviewFrame& frame, NodeId node)
     std::erase_if(bars, [&](const SpanBar& bar) {
         return bar.count == 1 && isFixedRole(frame.about, node, spans[bar.first].role);
     });
-    // A role that comes and goes with each request is routine, and only long states stand out.
+    // If roles change often, for example with each request, merge the short bars so that only long
+    // states stand out.
     constexpr std::size_t few = 16;
     constexpr double narrow = 24;
     if (bars.size() <= few) {
@@ -67,10 +70,10 @@ std::vector<SpanBar> roleBars(const OverviewFrame& frame, NodeId node)
     return joined;
 }
 
-/// The meters of the lanes in view. Those of one row of the card have one scale.
+/// The meter values of the visible lanes. Meters with the same MeterCard share one scale.
 struct MeterReadings
 {
-    /// A level from which waiting is no longer routine.
+    /// From this level on, a queue counts as unusually long.
     static constexpr int high = 8;
 
     std::vector<TimeColumn> columns{};
@@ -78,7 +81,7 @@ struct MeterReadings
     std::map<const node::MeterCard*, int> full{};
 };
 
-/// A lane of several nodes shows the highest of them.
+/// Reads the meters of all lanes. A lane with several nodes shows their maximum.
 MeterReadings readMeters(const OverviewFrame& frame, const std::vector<OverviewLane>& lanes)
 {
     MeterReadings readings{frame.columns()};
@@ -94,7 +97,7 @@ MeterReadings readMeters(const OverviewFrame& frame, const std::vector<OverviewL
         }
         auto sorted = values;
         std::ranges::sort(sorted);
-        // A burst of messages must not flatten all other bars.
+        // Scale rates to the 95th percentile, so that one burst does not flatten the other bars.
         return track->isRate() ? std::max(1, sorted[sorted.size() * 19 / 20])
                                : std::max(MeterReadings::high, sorted.back());
     };
@@ -164,7 +167,7 @@ private:
         return std::max<int>(rank, hasNotableMeter(node) ? Failed : Plain);
     }
 
-    /// Whether it was busy, or the story knows of a fault or a state that shows in its meter.
+    /// Returns true if the node was busy, or has a meter and a fault or state episode in view.
     [[nodiscard]] bool hasNotableMeter(NodeId node) const
     {
         if (!m_frame.barsOf(m_frame.index.meters().busyOf(node).spans).empty()) {
@@ -179,7 +182,7 @@ private:
                 || std::ranges::any_of(m_frame.options.states, isSeen));
     }
 
-    /// Equal for members whose lanes look the same, apart from short states.
+    /// Returns a key that is equal for members whose lanes look the same, ignoring short states.
     [[nodiscard]] std::vector<double> signatureOf(NodeId node) const
     {
         const auto& index = m_frame.index;
@@ -199,7 +202,7 @@ private:
         for (const auto& bar : roleBars(m_frame, node)) {
             const auto& span = index.rolesOf(node)[bar.first];
             if (!bar.isShort) {
-                // Timers differ, so the same fate begins at slightly different times.
+                // Round the positions, because the nodes' timers fire at slightly different times.
                 look.insert(look.end(),
                             {-1.0 - span.role, static_cast<double>(span.lastEpoch),
                              std::round(bar.from / 8), std::round(bar.to / 8)});
@@ -208,7 +211,7 @@ private:
         return look;
     }
 
-    /// Leaves the lanes of the lowest ranks to a last one.
+    /// Limits the lanes to `maximum` by merging the lowest-ranked lanes into one final lane.
     static std::vector<OverviewLane> within(std::vector<OverviewLane> lanes, std::size_t maximum)
     {
         if (lanes.size() <= maximum) {
@@ -234,7 +237,7 @@ private:
     std::vector<SpanBar> m_partitions;
 };
 
-/// "leader, term 3", or "primary, epoch 1–4".
+/// Returns a band's label, such as "leader, term 3" or "primary, epoch 1–4".
 std::string bandLabel(const OverviewFrame& frame, NodeId node, const TimeSpan& span)
 {
     const auto epoch = span.firstEpoch > 0 ? span.firstEpoch : span.lastEpoch;
@@ -245,7 +248,7 @@ std::string bandLabel(const OverviewFrame& frame, NodeId node, const TimeSpan& s
     if (span.lastEpoch != epoch && name != text) {
         text += "–" + std::to_string(span.lastEpoch);
     }
-    // Where the card gives a state the name of the node's fixed role, the state's own says more.
+    // If the label only repeats the node's configured role, use the state's own name instead.
     const auto member = std::ranges::find(frame.about.members, node, &node::Member::id);
     if (name == frame.vocabulary.displayName(member->role)) {
         text.replace(0, name.size(),
@@ -365,7 +368,7 @@ private:
         }
     }
 
-    /// A bar under the lane, so that the node's role stays visible.
+    /// Draws the busy intervals as thin bars under the lane, so that the role bands stay visible.
     void drawBusy()
     {
         const auto& busy = m_frame.index.meters().busyOf(m_node);
@@ -389,7 +392,7 @@ private:
         }
     }
 
-    /// As near the peak as other words allow.
+    /// Labels the meter's peak, as close to the peak as other labels allow.
     void namePeak(const MeterReadings& readings)
     {
         const auto& values = readings.values.at(m_node);
@@ -425,7 +428,7 @@ private:
                });
     }
 
-    /// An arrow says that the words are about the band, and not about the time that they stand at.
+    /// Draws a label next to a band. An arrow shows that the label refers to the band.
     void pointAt(const Rect& band, const std::vector<std::string>& texts, ColorRole color,
                  const HitTarget& target)
     {
@@ -445,7 +448,7 @@ private:
         }
     }
 
-    /// Only the part of it that nothing else covers.
+    /// Draws the part of a state's band that no other band covers.
     void drawState(const LabelledSpan& state)
     {
         const TimeSpans spans{state.span};
@@ -478,7 +481,8 @@ private:
         }
     }
 
-    /// On the band that covers a state. Beside it, the words would name another time.
+    /// Draws a label at the right end of the interval, over any band there. Next to the interval,
+    /// the label would seem to describe a different time.
     bool labelAtEnd(const Rect& whole, const std::string& text, const HitTarget& target)
     {
         const double width =
@@ -506,7 +510,7 @@ private:
         return fits;
     }
 
-    /// On the bars of a meter, the newest words need a plate.
+    /// Puts a background behind the last drawn label if the lane has meter bars.
     void addPlate()
     {
         if (auto& items = m_frame.drawing.items; m_meter != nullptr) {
@@ -539,7 +543,7 @@ private:
         const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Event, span.event, m_node,
                                                  text + "\n" + m_frame.timeRangeText(spans, bar));
         const bool leads = bar.count == 1 && span.tone == describe::Tone::Strong;
-        // Only authority has the colour of its epoch.
+        // Only a leader's band has the colour of its epoch.
         const auto color = bar.count > 1 || span.tone == describe::Tone::Busy ? ColorRole::Muted
             : leads && span.firstEpoch > 0 ? termColor(span.firstEpoch)
                                            : colorOf(span.tone);
@@ -578,7 +582,7 @@ private:
                 m_frame.hitTargetOf(HitTarget::Kind::Fault, spans[bar.first].event, m_node,
                                     text + "\n" + m_frame.timeRangeText(spans, bar));
             const auto rect = rectOf(bar);
-            // Among many short absences the node was up, and its roles are drawn there.
+            // The node was up between these merged outages, so leave room for its role bands.
             if (bar.count > 1 && rect.width > 12) {
                 m_frame.drawing.add(RectItem{{rect.x, rect.y + rect.height - 3, rect.width, 3},
                                              0,
@@ -595,7 +599,7 @@ private:
         }
     }
 
-    /// Between the bands, which are translucent.
+    /// Draws the lane's line only between the bands, because the bands are translucent.
     void drawLine()
     {
         const double end = m_frame.x(m_frame.end);

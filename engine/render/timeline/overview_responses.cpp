@@ -1,4 +1,5 @@
-// The overview's strip of answers: how requests ended, and the gaps in which none succeeded.
+// The overview's response strip shows the outcomes of requests, and the outages in which no request
+// succeeded.
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/render/timeline/overview_frame.h"
 
@@ -9,11 +10,11 @@ namespace lightcone::render {
 
 namespace {
 
-/// A way to end, other than a plain success.
+/// The end times of all requests with one outcome other than plain success.
 struct OutcomeSeries
 {
     const std::vector<Instant>* instants = nullptr;
-    std::string label{}; ///< with a place for the number
+    std::string label{}; ///< has a "{}" for the count
     Fill fill{};
     bool isSuccess = false;
     bool isRoutine = false;
@@ -25,7 +26,7 @@ std::uint64_t countBetween(const std::vector<Instant>& instants, Instant from, I
     return static_cast<std::uint64_t>(std::lower_bound(begin, instants.end(), to) - begin);
 }
 
-/// The worst first.
+/// Returns the series of all outcomes, the worst outcome first.
 std::vector<OutcomeSeries> answerKinds(const OverviewFrame& frame)
 {
     const auto& index = frame.index;
@@ -60,7 +61,7 @@ std::uint64_t endedBetween(const OverviewIndex& index, Instant from, Instant to)
     return count;
 }
 
-/// The gaps in the picture with their places, the longest first.
+/// Returns the visible outages with their rectangles, the longest outage first.
 std::vector<std::pair<const OutageSpan*, Rect>> gapsInView(const OverviewFrame& frame,
                                                            const Rect& strip)
 {
@@ -133,7 +134,8 @@ public:
     }
 
 private:
-    /// The burst after an outage must not flatten all other columns.
+    /// Returns the request count that fills a column. It is capped near the 95th percentile, so
+    /// that the burst after an outage does not flatten the other columns.
     [[nodiscard]] double fullColumnOf(const OverviewIndex* index) const
     {
         std::vector<std::uint64_t> counts{1};
@@ -146,7 +148,8 @@ private:
             std::min(counts.back(), counts[counts.size() * 19 / 20] * 5 / 4));
     }
 
-    /// "3 aborted, 5 slow", in the colour of the worst. Empty if all went well.
+    /// Returns a text such as "3 aborted, 5 slow", and the colour of the worst outcome. The text is
+    /// empty if nothing went wrong.
     [[nodiscard]] std::pair<std::string, ColorRole> troubleIn(const TimeColumn& time) const
     {
         std::string text;
@@ -164,7 +167,8 @@ private:
 
     void drawColumn(const TimeColumn& column, double full)
     {
-        // What succeeded beside a gap is not drawn into it. Failures do not end a gap.
+        // Clip the bars of successes, so that they do not overlap an outage. Failures are not
+        // clipped, because they also occur during an outage.
         auto beside = column;
         for (const auto& [gap, rect] : m_gaps) {
             if (rect.x <= beside.left) {
@@ -205,7 +209,7 @@ private:
     void drawGap(const OutageSpan& gap, const Rect& rect)
     {
         const auto& words = m_frame.vocabulary;
-        // A log without times cannot tell the length.
+        // The length is unknown if the imported log has no timestamps.
         const auto text = gap.length.empty()
             ? words.translate("outage")
             : fillPlaceholders(words.translate("outage of {}"), {gap.length});
@@ -247,8 +251,8 @@ private:
             [&](double x) { return labelAt(x, text, color, target); });
     }
 
-    /// Returns the first and the last of the troubled responses in [from, to); nullopt if there are
-    /// none.
+    /// Returns the times of the first and the last failed, stale or slow response in [from, to), or
+    /// nullopt if there is none.
     [[nodiscard]] std::optional<std::pair<Instant, Instant>> troubleBetween(Instant from,
                                                                             Instant to) const
     {
@@ -264,12 +268,13 @@ private:
         return found;
     }
 
-    /// Returns the series of troubled responses that reach into the picture, the longest first. A
-    /// series has no long pause, and is counted as a whole, so its counts do not depend on the
-    /// zoom.
+    /// Returns the visible intervals with failed, stale or slow responses, the longest first. An
+    /// interval ends at a long pause between such responses. It includes its parts outside the
+    /// view, so that its counts do not depend on the zoom.
     [[nodiscard]] std::vector<TimeColumn> troubledIntervals() const
     {
-        constexpr Duration pause = std::chrono::seconds(2); // as between two incidents
+        // The same pause separates two incidents.
+        constexpr Duration pause = std::chrono::seconds(2);
         std::vector<TimeColumn> intervals;
         for (const auto& column : m_columns) {
             const auto trouble = troubleBetween(column.from, column.to);
@@ -312,7 +317,7 @@ private:
         if (labelAt(middle - wide / 2, whole, color, subject)) {
             return;
         }
-        // The words of a gap may have taken the middle.
+        // An outage's label may occupy the middle, so try a shorter label at nearby positions.
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
         // A label above another interval would seem to count that interval.
         const auto tryAt = [&](double left) {

@@ -1,4 +1,4 @@
-// The overview's row of stalls: what the protocol could not do.
+// The overview's row of stalls shows the intervals in which the protocol could not make progress.
 #include "engine/render/timeline/overview_frame.h"
 
 #include <algorithm>

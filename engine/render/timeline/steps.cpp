@@ -28,7 +28,8 @@ struct PlacedDiagram
     double extent = 0; ///< in the layout's coordinates
 };
 
-/// A lesson with few nodes has few events, so its arrows can be longer.
+/// Returns the factor for the horizontal length of arrows. A lesson with few nodes has few events,
+/// so its arrows can be longer.
 double spacingFactorOf(const TimelineFrame& frame, const StepAxisView& view)
 {
     if (hasWholeStage(frame.options)) {
@@ -60,7 +61,8 @@ PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, 
     }
     placed.layout = layOutDiagram(placed.diagram, placed.geometry, frame.measure);
     placed.extent = std::max(placed.layout.extent, placed.layout.end + 20);
-    // Heartbeats come and go in the same room, so that the picture stands still.
+    // Reserve a fixed width for the last round of heartbeats, so that the picture does not move
+    // while their messages are sent and answered.
     const auto& steps = placed.diagram.steps;
     const auto heartbeats =
         std::ranges::find(steps, placed.chosen.lastHeartbeats, &DiagramStep::event);
@@ -74,7 +76,8 @@ PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, 
     return placed;
 }
 
-/// The present is one more position, after the last step.
+/// Builds the axis from the placed steps. If the diagram reaches the end of the run, the current
+/// time gets an extra position after the last step.
 StepAxis axisOf(const PlacedDiagram& placed, EventId lastKnown, double offset)
 {
     StepAxis axis;
@@ -104,12 +107,13 @@ StepAxis axisOf(const PlacedDiagram& placed, EventId lastKnown, double offset)
     return axis;
 }
 
-/// Lays out more and more events around the anchor, until they fill the picture. Returns them with
-/// the offset from the layout to the picture.
+/// Lays out more and more events around the anchor, until they fill the picture. Returns the
+/// diagram, and the x offset from layout coordinates to picture coordinates.
 std::pair<PlacedDiagram, double> fillAxis(const TimelineFrame& frame, const StepAxisView& view)
 {
     constexpr std::size_t maximum = 8'192;
-    constexpr double reach = 300; // of boxes and arrows from outside into the picture
+    // Boxes and arrows outside the picture can reach this far into it.
+    constexpr double reach = 300;
     const double left = frame.scale.gutter + 14;
     const double right = frame.scale.width - 8;
     for (std::size_t before = 96, after = 96;;) {
@@ -136,7 +140,8 @@ std::pair<PlacedDiagram, double> fillAxis(const TimelineFrame& frame, const Step
     }
 }
 
-/// Draws the times of the steps that begin something, where the top row has room.
+/// Draws the times of timers, requests, faults and steps after idle time, where the top row has
+/// space.
 void drawTimesOfSteps(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
@@ -169,7 +174,8 @@ void drawTimesOfSteps(TimelineFrame& frame)
     }
 }
 
-/// Outside of lessons, texts, questions and expectations get an icon in the top row.
+/// Draws an icon in the top row for each narration event: a text, question or expectation. Lessons
+/// get no such icons.
 void drawNarration(TimelineFrame& frame)
 {
     const auto& landmarks = frame.index.landmarks();
@@ -179,7 +185,7 @@ void drawNarration(TimelineFrame& frame)
         const auto& event = frame.trace[id];
         const auto style = landmarkStyleOf(event);
         const bool isFailure = style.color == ColorRole::Bad;
-        // A failed expectation stands at its position even if the top row is taken there.
+        // A failed expectation is always drawn. If the top row is occupied, it goes to the bottom.
         const double x = frame.xOf(id);
         if (!isNarration(event) || event.kind == Kind::Act || !frame.shows(id)
             || x < frame.scale.gutter || x > frame.scale.width) {
@@ -217,7 +223,8 @@ void drawPendingArea(TimelineFrame& frame, double top)
     }
 }
 
-/// Tells later labels about the items from `first` on, so that the labels keep clear of them.
+/// Reserves the space of the drawing's items from index `first` on, so that later labels avoid
+/// them.
 void reserveItems(TimelineFrame& frame, std::size_t first)
 {
     for (const auto& item : std::span(frame.drawing.items).subspan(first)) {
@@ -231,7 +238,8 @@ void reserveItems(TimelineFrame& frame, std::size_t first)
     }
 }
 
-/// An item has the same key in all pictures, so that it can glide from one to the next.
+/// Gives each item a key that is derived from its event. The key is the same in every frame, so the
+/// item can be animated between frames.
 void giveKeysBySubject(Drawing& drawing)
 {
     std::map<std::uint64_t, std::uint64_t> seen;
@@ -355,7 +363,7 @@ StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& si
     if (!hasWholeStage(options)) {
         return stepsInUsualSize(index, size, view, forStepAxis(options), measure);
     }
-    // The picture is laid out in less room, and enlarged.
+    // Lay out the picture at a smaller size, and then scale it up.
     const double needed = 42 + 60 * static_cast<double>(options.lanes.size());
     const double factor = std::clamp(std::min(size.width / 760, size.height / needed), 1.0, 1.8);
     const TimeScale less{
@@ -382,7 +390,7 @@ std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigu
     TimeScale scale{.width = figure.width,
                     .height = heightOfRow(),
                     .gutter = gutterWidthFor(index, options, measure)};
-    // A figure has no present, so it needs no room for the heartbeats that come next.
+    // An exported figure is not live, so it reserves no space for further heartbeats.
     const StepAxisView view{
         .last = figure.last, .anchor = figure.first, .showsLastHeartbeats = false};
     const double rowWidth = scale.plotWidth();

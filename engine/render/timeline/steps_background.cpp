@@ -11,10 +11,10 @@ using trace::Kind;
 
 bool BackgroundTraffic::isUnderLoad(EventId id) const
 {
-    constexpr std::size_t many = 12; // in a second
+    constexpr std::size_t many = 12; // requests per second
     const auto& requests = m_frame.index.requests();
     const auto count = TimelineIndex::indexRangeOf(requests, {}, id).second;
-    // In a log every line counts.
+    // An imported log never counts as under load, because each of its lines should be shown.
     return count >= many && !trace::capabilitiesOf(m_frame.trace.about()).readsLines
         && m_frame.trace[id].at - m_frame.trace[EventId(requests[count - many])].at
         < std::chrono::seconds(1);

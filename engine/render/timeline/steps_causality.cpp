@@ -6,7 +6,7 @@
 #include <limits>
 #include <utility>
 
-/// Clocks and the light cone on the axis "Steps".
+/// Draws clock timestamps and the light cone on the "Steps" axis.
 namespace lightcone::render {
 
 using trace::Kind;
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t maxCounters = 12;
 
-/// The nodes that have a lane of their own, from the top.
+/// Returns the nodes that have their own lane, from top to bottom.
 std::vector<NodeId> singleLanes(const TimelineOptions& options)
 {
     auto lanes = options.lanes;
@@ -25,7 +25,7 @@ std::vector<NodeId> singleLanes(const TimelineOptions& options)
     return lanes;
 }
 
-/// What the node's own clock shows at its event.
+/// Returns the reading of the node's local clock at the event, including skew and drift.
 Duration readingAt(const TimelineFrame& frame, EventId id)
 {
     const auto& event = frame.trace[id];
@@ -48,7 +48,8 @@ Duration readingAt(const TimelineFrame& frame, EventId id)
     return event.at.time_since_epoch();
 }
 
-/// The message that a lesson's text is about: one that is lit, or the last one over a lit link.
+/// Returns the message that a lesson's text refers to: a highlighted message, or else the newest
+/// message on a highlighted link.
 EventId highlightedMessage(const TimelineFrame& frame)
 {
     const auto& highlighted = frame.options.highlight;
@@ -58,12 +59,14 @@ EventId highlightedMessage(const TimelineFrame& frame)
     return frame.newestShown({highlighted.links.front().first, highlighted.links.front().second});
 }
 
-/// Where half of a cone ends on a lane: at its outermost event, or beyond the arrows of that half
-/// which cross the lane there. It stops short of the lane's other messages.
+/// Returns the x at which the past or future half of the cone ends on a lane. The border is at the
+/// half's outermost event on that lane, and is extended to include the half's arrows that cross the
+/// lane. The extension stops before the lane's first message outside the cone.
 double borderOfCone(const TimelineFrame& frame, const CausalCone& cone, bool past, NodeId lane)
 {
     constexpr double clearance = 10;
-    const double out = past ? 1 : -1; // so that larger is further out in both halves
+    // Mirror the future half, so that in both halves a larger value means a larger cone.
+    const double out = past ? 1 : -1;
     const auto isInside = [&](EventId id) {
         const auto node = frame.trace[id].node;
         return past ? cone.inPast(node, id) : cone.inFuture(node, id);
@@ -96,7 +99,7 @@ double borderOfCone(const TimelineFrame& frame, const CausalCone& cone, bool pas
     return out * std::max(minimum, std::min(requested, maximum));
 }
 
-/// The area between an edge of the plot and one event on each lane.
+/// Shades the past or future half of the cone, from the plot's edge to its border on each lane.
 void drawHalfCone(TimelineFrame& frame, const CausalCone& cone, bool past)
 {
     const double left = frame.scale.gutter;
@@ -146,7 +149,7 @@ ClockLabeller::ClockLabeller(const TimelineFrame& frame)
 std::string ClockLabeller::next(EventId id)
 {
     const auto node = m_frame.trace[id].node;
-    // A shared lane would mix the clocks of its nodes.
+    // A shared lane gets no timestamps, because it would mix the clocks of several nodes.
     if (m_kind == ClockKind::None || !m_frame.laneY.contains(node)
         || m_frame.groupLanes.contains(node) || (m_kind == ClockKind::Physical && isClient(node))) {
         return {};

@@ -13,7 +13,7 @@ using trace::Kind;
 
 namespace {
 
-/// Messages between two steps are counted one by one up to this many events.
+/// Up to this many events between two steps are scanned individually to count folded messages.
 constexpr std::uint64_t maxScannedEvents = 160;
 
 std::vector<EventId> messagesBefore(const TimelineFrame& frame, EventId first)
@@ -31,7 +31,9 @@ std::vector<EventId> messagesBefore(const TimelineFrame& frame, EventId first)
     return messages;
 }
 
-/// Replaying the states costs too much under load, and a lesson's boxes name no entries.
+/// Loads the log changes of the steps, for their labels. Steps under load are skipped, because
+/// replaying their states is too slow. Lessons are skipped, because their boxes show no log
+/// entries.
 void readLogChanges(const TimelineFrame& frame, const BackgroundTraffic& background,
                     std::span<const EventId> events)
 {
@@ -84,7 +86,8 @@ void applyHighlights(MessageDiagram& diagram, const TimelineFrame& frame)
     }
 }
 
-/// A lesson that shows only clients has the labels on the bars of the operations.
+/// Replaces the boxes of requests and replies with invisible spacers. A lesson that shows only
+/// clients puts the labels on the operations' bars instead.
 void reserveRoomForBars(MessageDiagram& diagram, const TimelineFrame& frame)
 {
     for (auto& step : diagram.steps) {
@@ -93,7 +96,8 @@ void reserveRoomForBars(MessageDiagram& diagram, const TimelineFrame& frame)
             step.isInvisible = true;
             step.texts.clear();
         }
-        if (kind == Kind::Request) { // A stamp has the typeface of a bar's label.
+        // The Stamp kind is measured in the same typeface as the bar's label.
+        if (kind == Kind::Request) {
             step.texts.push_back({operationLabel(frame, step.event), {}, StepText::Kind::Stamp});
         }
     }
@@ -107,7 +111,8 @@ void markImpossibleResponses(MessageDiagram& diagram, const TimelineFrame& frame
     }
     for (auto& step : diagram.steps) {
         const auto& event = frame.trace[step.event];
-        // A response arrives, and the next event ends the operation.
+        // For a delivered response, the Reply event that ends the operation comes directly after
+        // it.
         const EventId end(step.event.value + (event.kind == Kind::Deliver ? 1 : 0));
         if (!isClient(event.node) || end > frame.lastKnown
             || frame.trace[end].kind != Kind::Reply) {
@@ -134,7 +139,8 @@ public:
         }
     }
 
-    /// `isWaiting` is true if a message is in flight until the event `next`.
+    /// Returns the folded interval between a step and the event `next`, or nullopt if there is
+    /// nothing to fold. `isWaiting` is true if a message is in flight until `next`.
     [[nodiscard]] std::optional<DiagramInterval> between(const DiagramStep& step, EventId next,
                                                          Instant at, bool isWaiting) const
     {
@@ -144,7 +150,7 @@ public:
         const EventId last(next.value - 1);
         const auto folded = foldedCount(step.event, last);
         const bool isIdle = isIdleUntil(step, next, at, isWaiting, folded);
-        // A lesson has not introduced the count.
+        // Lessons show no count of folded messages, because they have not explained it.
         const auto counted = m_frame.options.vocabulary.staging ? 0 : folded;
         if (!isIdle && counted == 0) {
             return std::nullopt;
@@ -197,7 +203,8 @@ private:
         using namespace std::chrono_literals;
         constexpr std::uint64_t manyMessages = 40;
         if (!m_frame.staging.shows("timers") && folded == 0) {
-            return false; // The lesson is about order, and not about time.
+            // A lesson that hides timers is about order, so it shows no idle time.
+            return false;
         }
         if (folded > manyMessages) {
             return true;
@@ -205,7 +212,8 @@ private:
         const bool isLog = trace::capabilitiesOf(m_frame.trace.about()).readsLines;
         if (isLog && at - step.at < 1s && next <= m_frame.lastKnown
             && (isMoved(next) || isMoved(step.event))) {
-            return false; // Nothing says that this time has passed.
+            // The importer has estimated these times, so the gap may not be real.
+            return false;
         }
         const bool isBusy = isWaiting || isLog || m_background.isUnderLoad(step.event);
         return at - step.at >= (isBusy ? 250ms : folded > 1 ? 10ms : 40ms);
@@ -213,7 +221,7 @@ private:
 
     const TimelineFrame& m_frame;
     BackgroundTraffic m_background;
-    std::vector<std::uint32_t> m_drawn; ///< in order
+    std::vector<std::uint32_t> m_drawn; ///< the drawn messages, sorted by event number
 };
 
 DiagramChoice choiceOf(const PendingMark& mark, std::size_t lane, const TimelineFrame& frame)

@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <set>
 
-/// Chooses the events that get room on the axis "Steps".
+/// Chooses the events that are drawn on the "Steps" axis.
 namespace lightcone::render {
 
 using trace::Kind;
 
 namespace {
 
-/// Whether a lesson shows the event, or a role that begins with it. The first event always has
-/// room, so that no axis is empty.
+/// Returns true if the lesson shows the event, or shows a role that begins at the event. The first
+/// event always qualifies, so that the axis is never empty.
 bool getsAxisSpace(const TimelineFrame& frame, EventId id)
 {
     if (frame.shows(id) || id == EventId(1)) {
@@ -23,7 +23,7 @@ bool getsAxisSpace(const TimelineFrame& frame, EventId id)
         && showsRole(frame.about(), changes[after - 1], frame.options.vocabulary);
 }
 
-/// Walks over the events that are notable, match the filter, are lit, or were unfolded.
+/// Iterates over the events that are notable, match the filter, are highlighted, or were unfolded.
 class NotableEventWalker
 {
 public:
@@ -102,7 +102,7 @@ bool isOfMessage(Kind kind)
         || kind == Kind::Drop;
 }
 
-/// The step with which the last round of heartbeats after an event begins; none if there is none.
+/// Returns the timer step after `after` that sent the last round of heartbeats, or no event.
 EventId lastHeartbeatsAfter(const TimelineFrame& frame, EventId after)
 {
     constexpr std::uint64_t longest = 400; // events
@@ -118,8 +118,8 @@ EventId lastHeartbeatsAfter(const TimelineFrame& frame, EventId after)
     return {};
 }
 
-/// Adds the step of each event, the messages of each step, and both ends of each message. So an
-/// exchange of heartbeats is drawn whole or not at all.
+/// Adds the step of each event, the messages of each step, and both ends of each message. As a
+/// result, an exchange of heartbeats is drawn either completely or not at all.
 void completeExchanges(const TimelineFrame& frame, AxisEvents& chosen, EventId first)
 {
     auto& events = chosen.events;
@@ -141,7 +141,8 @@ void completeExchanges(const TimelineFrame& frame, AxisEvents& chosen, EventId f
         if (!beginsMessage(event) && !trace::isStep(event) && event.kind != Kind::Request) {
             continue;
         }
-        // A guessed cause may have any number of later messages.
+        // Do not follow guessed causes, because any number of later messages can be attributed to
+        // one event.
         const bool hasOwnMessages =
             beginsMessage(event) || trace::capabilitiesOf(frame.trace.about()).seesCauses;
         for (const auto effect :

@@ -19,7 +19,8 @@ constexpr double footer = 8;
 constexpr double widestSpacing = 66;
 constexpr double minSpacing = 15;
 
-/// A lesson's lanes do not change while it plays, so its few clients have theirs from the start.
+/// Applies a lesson's staging to the lanes. If the timeline has the whole stage and there are few
+/// clients, each client gets its lane from the start, so that the lanes do not change later.
 void stageLanes(const trace::RunInfo& about, const TimelineOptions& options,
                 std::vector<NodeId>& lanes)
 {
@@ -67,13 +68,13 @@ NodeId TimelineOptions::laneOf(NodeId node) const
 
 std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& options)
 {
-    // A history has only clients, and its nodes would take their room.
+    // An imported history has only client events, so empty node lanes would waste space.
     const auto& about = index.trace().about();
     const bool isHistory = trace::capabilitiesOf(about).readsLines && !about.clients.empty()
         && std::ranges::all_of(about.members, [&](const node::Member& member) {
                                return index.index().countOf(member.id) == 0;
                            });
-    // Steps need the room between the lanes for words.
+    // The "Steps" axis needs space for labels between the lanes, so it aims for fewer lanes.
     constexpr std::size_t comfortable = 8;
     constexpr std::size_t maxClientsOfHistory = 16;
     auto members = about.members.size();
@@ -180,7 +181,7 @@ RoundRows roundRowsFor(const trace::RunInfo& about, const TimelineOptions& optio
     if (options.roundRows) {
         return *options.roundRows;
     }
-    // A round has several peers, and is derived from causes.
+    // Rounds need several peers, and can only be derived from a trace that records causes.
     const auto members = std::ranges::count_if(
         options.lanes, [](NodeId lane) { return !isClient(lane) && lane != clientsLane; });
     const bool hasRounds = (members > 2 || !options.groups.empty())
@@ -197,7 +198,7 @@ LaneLayout layOutLanes(const trace::RunInfo& about, const TimelineOptions& optio
     const double room =
         std::max(0.0, height - top - (options.steps ? DiagramGeometry::footerHeight : footer));
     const auto lanes = static_cast<double>(std::max<std::size_t>(spacedLaneCount(options), 1));
-    // With the whole stage, few lanes are further apart, and stand in the middle.
+    // If the timeline has the whole stage, its lanes are further apart and vertically centred.
     const bool isCentred = hasWholeStage(options);
     const double spacing = std::clamp(room / lanes, minSpacing, isCentred ? 112 : widestSpacing);
     const double spare = isCentred ? std::max(0.0, room - spacing * lanes) : 0;
@@ -293,7 +294,7 @@ TimelineFrame::TimelineFrame(const TimelineIndex& theIndex, const TimeScale& the
 void TimelineFrame::computeVisibleRangeOnStepAxis()
 {
     const auto& axis = *scale.steps;
-    // Events of one step share a place, and a label may begin before its event is in the picture.
+    // The events of one step share a position, and a label can be visible before its event is.
     first = std::min(axis.positionAt(scale.gutter - 1).event, lastKnown);
     const auto beyond =
         std::ranges::upper_bound(axis.positions, scale.width, {}, &StepAxis::EventPosition::x);
@@ -472,7 +473,8 @@ bool TimelineFrame::drawClippedLine(Point from, Point to, const Stroke& stroke, 
 
 namespace {
 
-/// 1, 2 or 5 times a power of ten nanoseconds, so that labels are at least `apart` pixels apart.
+/// Returns the ruler's tick interval: 1, 2 or 5 times a power of ten nanoseconds, chosen so that
+/// labels are at least `apart` pixels apart.
 std::int64_t niceStep(double nanosecondsPerPixel, double apart)
 {
     const double minimum = std::max(1.0, nanosecondsPerPixel * apart);
@@ -567,7 +569,8 @@ void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& a
 
 namespace {
 
-/// Whether the node is down at the cursor's instant.
+/// Returns true if the node is down at the selected event, or at the last event if none is
+/// selected.
 bool isDown(const TimelineFrame& frame, NodeId node)
 {
     const auto lane = frame.index.lanes().find(node);

@@ -11,7 +11,7 @@ namespace {
 constexpr double annotationSize = 11.5;
 constexpr double annotationLine = 15;
 
-/// Breaks at blanks, or anywhere in a text that has none. A long text ends with "…".
+/// Wraps a text at spaces, or anywhere if it has no spaces. A long text is cut off with "…".
 std::vector<std::string> annotationLines(std::string_view text)
 {
     constexpr std::size_t longest = 44; // bytes
@@ -32,7 +32,7 @@ std::vector<std::string> annotationLines(std::string_view text)
     return lines;
 }
 
-/// A free place near the point; the first one if none is free.
+/// Returns a free rectangle near the point, or the first candidate if none is free.
 Rect freeRectForCard(const TimelineFrame& frame, Point at, double width, double height)
 {
     const auto inside = [&](double x, double y) {

@@ -5,8 +5,8 @@
 namespace lightcone::render {
 namespace {
 
-/// A line would cross the boxes, so the selected step gets an outline. The line stands only at the
-/// end of the run and in idle time.
+/// Draws the cursor on the "Steps" axis. The selected step gets an outline, because a vertical line
+/// would cross the boxes. The line is drawn only at the end of the run and in idle time.
 void drawCursorOnSteps(Drawing& drawing, const trace::Trace& trace, std::uint64_t events,
                        const TimeScale& scale, const TimelineOptions& options)
 {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-/// Dots, density and matches on the lanes.
+/// Draws event dots, event density and filter matches on the lanes.
 namespace lightcone::render {
 
 using trace::Kind;
@@ -22,7 +22,7 @@ std::vector<EventId> columnStarts(const TimelineFrame& frame, double column)
     return starts;
 }
 
-/// The number of events in each few pixels of a lane, as a bar with four possible heights.
+/// Draws the lane's event count per pixel column, as bars with four possible heights.
 void drawDensity(TimelineFrame& frame, NodeId node, double y, double column,
                  const std::vector<EventId>& starts)
 {
@@ -59,7 +59,7 @@ void drawDensity(TimelineFrame& frame, NodeId node, double y, double column,
     }
 }
 
-/// `free` is where the last dot of the lane ends.
+/// Draws the marker of one event. `free` is the x at which the lane's previous dot ends.
 void drawDot(TimelineFrame& frame, EventId id, double y, double& free)
 {
     const auto& event = frame.trace[id];
@@ -80,7 +80,7 @@ void drawDot(TimelineFrame& frame, EventId id, double y, double& free)
     case Kind::Start:
     case Kind::Timer:
         if (!trace::capabilitiesOf(frame.trace.about())
-                 .seesRequests) { // polls must not hide the lane's role
+                 .seesRequests) { // polls get small dots, to keep the role band visible
             frame.drawing.add(EllipseItem{{x, y}, 1.2, 1.2, {ColorRole::Muted}}, target, dimmed);
             break;
         }

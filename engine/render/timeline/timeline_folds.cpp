@@ -8,7 +8,8 @@ namespace lightcone::render {
 std::vector<FoldedInterval> quietIntervals(const trace::Trace& trace, EventId last)
 {
     using trace::Kind;
-    constexpr Duration margin = std::chrono::milliseconds(15); // shows what leads to an event
+    // Keep this much time visible on both sides of a notable event, to show its context.
+    constexpr Duration margin = std::chrono::milliseconds(15);
     constexpr std::size_t maximum = 100;
     std::vector<FoldedInterval> intervals;
     Instant since{};

@@ -202,7 +202,8 @@ EventId TimelineIndex::firstAtOrAfter(Instant instant) const
 
 namespace {
 
-/// Whether a timer sends again what was lost, because its receiver is down or cut off.
+/// Returns true if a timer resends a message whose previous copy was lost because the receiver was
+/// down or cut off.
 bool repeatsInVain(const TimelineIndex& index, EventId id)
 {
     const auto& trace = index.trace();
@@ -222,7 +223,7 @@ bool repeatsInVain(const TimelineIndex& index, EventId id)
         && labelOf(trace, before, {}).text == labelOf(trace, id, {}).text;
 }
 
-/// A reply that wins a round is notable even if the round consists of heartbeats.
+/// Returns true if the step wins a round. Such a step is notable even in a round of heartbeats.
 bool decidesRound(const trace::Trace& trace, EventId step)
 {
     const auto& marks = trace.marks();
@@ -235,7 +236,8 @@ bool decidesRound(const trace::Trace& trace, EventId step)
     return false;
 }
 
-/// For all events of a message. A repeated one is news when it arrives at last.
+/// Returns true if a send, delivery or loss is notable. Futile retries are not notable, but the
+/// delivery of the retry that finally arrives is.
 bool isNotableMessage(const TimelineIndex& index, EventId id)
 {
     const auto& trace = index.trace();
@@ -265,7 +267,7 @@ const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t interv
             || event.kind == Kind::Drop) {
             notable = isNotableMessage(*this, id);
         }
-        // A heartbeat or a timer that the user has chosen is not folded away.
+        // A heartbeat or timer that the user chose in manual stepping is never folded.
         notable = notable
             || ((event.kind == Kind::Deliver || event.kind == Kind::Timer) && id.value > 1
                 && trace()[EventId(id.value - 1)].kind == Kind::Act && !hides(event));

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-/// The words and signs that both axes share.
+/// Labels and icons that the time axis and the "Steps" axis share.
 namespace lightcone::render {
 
 using trace::Kind;
@@ -63,7 +63,7 @@ bool isOfOneNode(const trace::Event& event)
 
 namespace {
 
-/// "messages are lost: n1→n2": what the rule of this event does, and to which messages.
+/// Describes the event's message rule and the affected link, as in "messages are lost: n1→n2".
 std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event,
                       const Vocabulary& vocabulary)
 {
@@ -185,7 +185,8 @@ ColorRole roleColor(const trace::RunInfo& about, const trace::LaneChange& look,
 
 namespace {
 
-/// A timeline knows no states, so it can use only words that depend on none.
+/// Returns true if a card's label depends on no node state. The timeline loads no states, so it can
+/// use only such labels.
 bool needsNoState(const node::WordsCard& card)
 {
     constexpr std::string_view joint = " and ";
@@ -219,7 +220,8 @@ std::string nameOnCard(const std::vector<node::WordsCard>& cards, const std::str
                            : vocabulary.displayName(name);
 }
 
-/// See Staging::roleKey(). A lane in an alarming state is not drawn as its fixed role.
+/// Returns the key by which a lesson hides or renames the lane's role; see Staging::roleKey(). An
+/// alarming state keeps its own key, instead of the key of the node's configured role.
 std::string roleKeyOfLane(const trace::RunInfo& about, const trace::LaneChange& look,
                           const Staging& staging)
 {
@@ -263,7 +265,7 @@ std::string roleLabel(const trace::RunInfo& about, const trace::LaneChange& look
     const auto& pictures = about.card.pictures;
 
     auto text = nameOnCard(pictures.roles, own, scope, vocabulary);
-    // "participant" says nothing of a node that is in doubt.
+    // Show an alarming state by its own name, such as "in doubt" instead of "participant".
     if (look.tone == describe::Tone::Bad
         && text == nameOnCard(pictures.roles, {}, scope, vocabulary)) {
         text = vocabulary.displayName(own);
@@ -302,7 +304,7 @@ std::string labelWithinWidth(const TextMeasure& measure, const MessageLabel& lab
     if (label.text.empty()) {
         return {};
     }
-    // Leaves out one clause after the other, from the end.
+    // Drop clauses from the end until the text fits.
     for (auto text = label.text; !text.empty();) {
         if (text.find("…") == std::string::npos
             && measure.width(text, Typeface::UiBold, size) <= width) {

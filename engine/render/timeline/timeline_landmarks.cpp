@@ -14,9 +14,9 @@ namespace {
 
 using trace::Kind;
 
-constexpr double cell = 15; ///< marks that are closer than this are combined with a count
+constexpr double cell = 15; ///< icons closer than this are merged into one with a count
 
-/// Cuts a text to this many letters. An ideograph has the room of two.
+/// Truncates a text to `maximum` characters. A CJK character counts as two.
 std::string shortened(const std::string& text, std::size_t maximum)
 {
     std::size_t room = 0;
@@ -82,7 +82,7 @@ bool isOnLane(Kind kind)
     return kind == Kind::Gap || (kind != Kind::Rule && trace::isFaultOrRepair(kind));
 }
 
-/// The row of an event's mark; between two lanes if it concerns both.
+/// Returns the y of an event's icon. A link event is placed midway between its two lanes.
 double rowOf(const TimelineFrame& frame, const trace::Event& event)
 {
     const auto y = frame.yOf(event.node);
@@ -171,7 +171,7 @@ void drawSign(TimelineFrame& frame, const LandmarkIcon& sign)
     frame.labels.reserve({sign.x - size / 2, sign.y - size / 2, size, size});
 }
 
-/// The cuts or heals of one moment, as those of a partition, which have one label together.
+/// Link cuts or heals at the same instant, as in a partition. They share one label.
 struct SimultaneousLinkChanges
 {
     EventId first;
@@ -215,7 +215,7 @@ void labelSign(TimelineFrame& frame, const LandmarkIcon& sign, std::set<EventId>
     if (links.count > 1 && sign.count <= links.count) {
         text = landmarkLabel(frame.about(), event, links.count, frame.options.vocabulary);
     } else if (sign.count > 1) {
-        // The weightiest of them is named.
+        // Name the most important of the merged events, or show only a count if all are minor.
         const auto others = fillPlaceholders(frame.options.vocabulary.more,
                                              {withThousandsSeparators(sign.count - 1)});
         text = sign.style.weight >= 5 ? text + " " + others
@@ -254,8 +254,8 @@ bool labelNote(TimelineFrame& frame, EventId id, double y, ColorRole color, Type
     const double width = frame.measure.width(text, face, size);
     const HitTarget target{HitTarget::Kind::Event, id, event.node, event.peer};
     const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(id);
-    // Never left of its event, so that labels stand in the order of their events. Only the selected
-    // note must be read at the right edge too.
+    // A label starts to the right of its event, so that the labels are in event order. Only the
+    // selected note may shift left, so that it stays readable at the right edge.
     const double left =
         color == ColorRole::Cursor ? std::min(x + 10, frame.scale.width - width - 3) : x + 10;
     for (const auto at : {Point{left, y + 20}, Point{left, y - 10}}) {
@@ -268,7 +268,8 @@ bool labelNote(TimelineFrame& frame, EventId id, double y, ColorRole color, Type
     return false;
 }
 
-/// The selected step's note is emphasised and placed first. Returns that note.
+/// Draws the selected step's note in bold, before the other notes take the space. Returns the
+/// note's event.
 EventId labelSelected(TimelineFrame& frame)
 {
     const auto selected = frame.options.selected;
@@ -297,7 +298,7 @@ void drawNotes(TimelineFrame& frame, EventId labelled)
         return static_cast<int>(std::floor(frame.xOf(id) / column));
     };
     std::map<std::pair<NodeId, int>, std::pair<EventId, std::uint64_t>> ticks;
-    // Beyond this number it searches column by column.
+    // With this many notes, jump from one pixel column to the next instead of visiting each note.
     const bool crowded = high - low > 4'000;
     for (auto i = low; i < high;) {
         const EventId id(notes[i]);
@@ -342,7 +343,8 @@ void drawNotes(TimelineFrame& frame, EventId labelled)
     }
 }
 
-/// Says why steps refused or ignored something, while single steps can be seen.
+/// Labels the steps that refused or ignored a message with their reasons, if the zoom is close
+/// enough to see single steps.
 void labelReasons(TimelineFrame& frame)
 {
     constexpr double size = 10.5;

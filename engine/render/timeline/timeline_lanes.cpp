@@ -26,7 +26,7 @@ struct LaneInterval
     LaneChange laneState{};
 };
 
-/// Narrower parts are combined and look like the last of them.
+/// Lane intervals narrower than this many pixels are merged, and take the state of the last one.
 constexpr double narrowest = 5;
 
 std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame,
@@ -68,7 +68,7 @@ std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame,
     }
     if (!intervals.empty()) {
         intervals.back().to = frame.right;
-        // A role that has just begun can be seen.
+        // Extend the last interval a little, so that a role that has just begun is visible.
         if (scale.steps && frame.right < scale.width) {
             intervals.back().to = std::min(scale.width, frame.right + 10);
         }
@@ -76,7 +76,8 @@ std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame,
     return intervals;
 }
 
-/// Adds the line in the middle to `lines`, because painters draw many lines at once faster.
+/// Draws one interval of a lane. Its centre line is appended to `lines` instead, because painters
+/// draw lines faster in one batch.
 void drawLaneInterval(TimelineFrame& frame, NodeId node, double y, const LaneInterval& interval,
                       std::vector<DrawingItem>& lines)
 {
@@ -174,7 +175,7 @@ struct RoleInterval
     }
 };
 
-/// The label stays on its band: at the beginning, or at the first free place.
+/// Draws a role's label on its band, at the first free position from the left.
 void labelRole(TimelineFrame& frame, const RoleInterval& role)
 {
     const auto& [from, to, look] = role.interval;
@@ -210,7 +211,7 @@ void labelRoles(TimelineFrame& frame)
         }
         const auto intervals = laneIntervalsOf(frame, changes);
         for (const auto& interval : intervals) {
-            // The boxes have named the roles that begin in the picture.
+            // A role that begins within the picture is already named by its step's box.
             const bool labelled = frame.scale.steps
                 ? frame.xOf(interval.laneState.event) >= frame.scale.gutter
                 : frame.namedEvents.contains(interval.laneState.event);
@@ -245,7 +246,7 @@ struct OperationBar
     EventId lastRequest{}; ///< for a combined bar
 };
 
-/// One bar for every few pixels, without looking at single operations.
+/// Returns one bar for each pixel column that has requests, without visiting each request.
 std::vector<OperationBar> crowdOf(const TimelineFrame& frame,
                                   const std::vector<std::uint32_t>& requests)
 {
@@ -269,8 +270,8 @@ std::vector<OperationBar> crowdOf(const TimelineFrame& frame,
     return bars;
 }
 
-/// Stacks overlapping bars in rows. When the last row is full, its bars are combined with a count,
-/// if their clients may share a bar.
+/// Stacks overlapping bars in rows. If all rows are occupied and `share` is true, further bars are
+/// merged into the last row's bar, which shows a count.
 std::vector<OperationBar> inRows(std::vector<OperationBar> bars, int maximum, bool share)
 {
     std::vector<OperationBar> placed;
@@ -354,7 +355,8 @@ std::vector<OperationBar> barsOfCrowd(const TimelineFrame& frame)
     return inRows(barsOf(frame, shown), maxCrowdRows, true);
 }
 
-/// Red is reserved for impossible operations, not for missing answers.
+/// Returns a bar's colour. Red is reserved for operations that violate consistency, so a timeout is
+/// not red.
 ColorRole barColor(const TimelineFrame& frame, const OperationBar& bar, bool impossible)
 {
     if (impossible) {
@@ -375,8 +377,8 @@ ColorRole barColor(const TimelineFrame& frame, const OperationBar& bar, bool imp
     }
 }
 
-/// Steps have no instants between their events. There a pin stands just behind its request, and
-/// behind the pin before it.
+/// Returns the x of a linearization point on the "Steps" axis, which has no times between events.
+/// The pin is placed just right of its request, and right of the preceding pin.
 double pinInSteps(const TimelineFrame& frame, const Linearization::Point& point)
 {
     constexpr int maxBefore = 8;
@@ -389,7 +391,8 @@ double pinInSteps(const TimelineFrame& frame, const Linearization::Point& point)
     return x;
 }
 
-/// When the operation took effect (Herlihy and Wing 1990), if that is known and visible.
+/// Returns the x of the operation's linearization point (Herlihy and Wing 1990), if that point is
+/// known and visible.
 std::optional<double> pinOf(const TimelineFrame& frame, const OperationBar& bar, const Rect& rect)
 {
     const auto& known = frame.options.linearization;
@@ -478,7 +481,7 @@ void drawBar(TimelineFrame& frame, NodeId lane, double y, double height, const O
     const bool dimmed = frame.isDimmingActive()
         && !(frame.isHighlighted(bar.request) || (bar.reply && frame.isHighlighted(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
-    if (frame.showsHistory()) { // the lane must not cross the words out
+    if (frame.showsHistory()) { // hide the lane's line, which would strike through the label
         frame.drawing.add(RectItem{rect, 4, {ColorRole::Background}}, target);
     }
     frame.drawing.add(
@@ -494,7 +497,8 @@ void drawBar(TimelineFrame& frame, NodeId lane, double y, double height, const O
     if (pin) {
         drawPin(frame, *pin, rect, inWords, target, dimmed);
     }
-    const bool hasBox = scale.steps && !frame.showsHistory(); // which has the icon
+    // A step's box already shows the violation icon.
+    const bool hasBox = scale.steps && !frame.showsHistory();
     if (impossible && bar.count == 1 && bar.to <= scale.width && !hasBox) {
         const double size = std::min(13.0, frame.laneLayout.spacing);
         frame.drawing.add(IconItem{IconKind::Violation, {to + size, y}, size, ColorRole::Bad},

@@ -48,7 +48,7 @@ constexpr std::size_t maxLabelledArrows = 250;
 struct MessageArrow
 {
     EventId begin{};
-    EventId end{}; ///< none while under way
+    EventId end{}; ///< none while in flight
     NodeId from{};
     NodeId to{};
     double x1 = 0;
@@ -58,7 +58,8 @@ struct MessageArrow
     bool highlighted = true;
 };
 
-/// A log that lacks the arrival of a message does not say that it is still on its way.
+/// Returns true if the message's outcome is unknown. For example, a complete log that lacks the
+/// arrival does not imply that the message is still in flight.
 bool leavesTheLog(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     return arrow.end ? !arrow.dead && !arrow.arrives
@@ -98,7 +99,8 @@ std::vector<MessageArrow> arrowsInView(const TimelineFrame& frame)
         }
         const auto from = frame.yOf(event.node);
         const auto to = frame.yOf(event.peer);
-        // A message that crosses a fold is offered on both sides.
+        // A message that crosses a fold is visited on both sides of the fold, so skip it the second
+        // time.
         const bool known = !arrows.empty() && id <= arrows.back().begin;
         if (!from || !to || known || (*from == *to && event.node != event.peer)) {
             return;
@@ -120,7 +122,7 @@ std::vector<MessageArrow> arrowsInView(const TimelineFrame& frame)
     return arrows;
 }
 
-/// The position of the arrowhead: short of the lane if the message was lost.
+/// Returns the position of the arrowhead. A lost message ends before the receiver's lane.
 Point headOf(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     const double y1 = frame.laneYOf(arrow.from);
@@ -136,7 +138,7 @@ Point headOf(const TimelineFrame& frame, const MessageArrow& arrow)
         return {arrow.x2, y2};
     }
     const auto reason = static_cast<trace::DropReason>(frame.trace[arrow.end].detail);
-    // The cross stands between the receiver's lane and the one before it.
+    // Place the cross between the receiver's lane and the adjacent lane on the sender's side.
     const double gap = std::clamp(y2 - y1, -frame.laneLayout.spacing, frame.laneLayout.spacing);
     if (reason == trace::DropReason::Down) {
         return {arrow.x2, y2 - std::clamp(gap / 2, -7.0, 7.0)};
@@ -164,13 +166,13 @@ ArrowStyle arrowStyleOfVoice(const TimelineFrame& frame, EventId message, double
             opacity};
 }
 
-/// Whether a text is about the message, or it is the newest on a link that a text is about.
+/// Returns true if the message is highlighted, or is the newest message on a highlighted link.
 bool isSpokenOf(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     const auto& highlighted = frame.options.highlight;
     return std::ranges::count(highlighted.messages, arrow.begin) > 0
         || std::ranges::any_of(highlighted.links, [&](const auto& link) {
-               // A cone belongs to one message, so there the direction counts.
+               // A light cone starts at one particular message, so the link's direction matters.
                if (frame.staging.shows("cone")) {
                    return frame.newestShown({link.first, link.second}) == arrow.begin;
                }
@@ -179,8 +181,8 @@ bool isSpokenOf(const TimelineFrame& frame, const MessageArrow& arrow)
            });
 }
 
-/// Whether the arrow is in the causal cone, and a guess links it to its cause. The cone of a
-/// request follows causes all the way, so there the guess may be an earlier one.
+/// Returns true if the arrow is in the causal cone, but its cause is only guessed. A request's cone
+/// follows whole chains of causes, so there an earlier guess in the chain counts too.
 bool isGuessedInCone(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     const auto apex = frame.options.cone.apex();
@@ -245,8 +247,8 @@ void drawArrow(TimelineFrame& frame, const MessageArrow& arrow, ArrowStyle style
     }
 }
 
-/// Labels the messages that no box or round names, where no arrow crosses the label. Labels of one
-/// kind keep some distance.
+/// Labels the messages that no box or round names, where no arrow crosses the label. Labels of the
+/// same message type keep a minimum distance.
 void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
 {
     if (frame.laneLayout.spacing < 24) {
@@ -268,7 +270,7 @@ void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
         }
         const auto label = labelOf(frame.trace, arrow.begin, frame.options.vocabulary);
         if (label.voice == node::Voice::Refusal && reasonOf(frame.trace, arrow.begin)) {
-            continue; // its step has the label
+            continue; // the refusing step already shows the reason
         }
         if (label.voice == node::Voice::Routine && event.cause
             && frame.trace[event.cause].kind == Kind::Deliver) {
@@ -282,7 +284,7 @@ void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
         if (length < 30 || (head.x - tail.x < width * 0.2 && length < width)) {
             continue;
         }
-        // Beside the arrow, between the first two lanes that it crosses.
+        // Place the label beside the arrow, between the sender's lane and the next lane.
         const double down = head.y > tail.y ? 1 : -1;
         const double drop = std::min(std::abs(head.y - tail.y), frame.laneLayout.spacing) * 0.5;
         const double share = std::abs(head.y - tail.y) > 1 ? drop / std::abs(head.y - tail.y) : 0.5;
@@ -382,7 +384,7 @@ struct CombinedRoutes
     NodeId from{};
     NodeId to{}; ///< the most distant receiver
     std::vector<const std::vector<std::uint32_t>*> messages;
-    std::vector<std::size_t> at; ///< how far each list has been counted
+    std::vector<std::size_t> at; ///< the position up to which each list has been counted
     std::size_t routes = 0;
 };
 
@@ -444,7 +446,7 @@ HitTarget countUpTo(CombinedRoutes& direction, EventId beyond)
     for (std::size_t i = 0; i < direction.messages.size(); ++i) {
         const auto& list = *direction.messages[i];
         const auto begin = list.begin() + static_cast<std::ptrdiff_t>(direction.at[i]);
-        // The answer is usually near: search in growing steps, then halve.
+        // The boundary is usually close, so use an exponential search followed by a binary search.
         auto step = std::ptrdiff_t{16};
         auto high = begin;
         while (high != list.end() && *high < beyond.value) {
@@ -465,8 +467,8 @@ HitTarget countUpTo(CombinedRoutes& direction, EventId beyond)
     return target;
 }
 
-/// When there are too many messages for arrows: bands with a count for every few pixels and each
-/// direction.
+/// Draws the messages as density bands, one per pixel column and direction. This is used when there
+/// are too many messages for arrows.
 void drawBands(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-/// Greys out the part of a timeline from which no chain of messages has reached one node.
+/// Greys out the events that are outside the causal past of the observing node.
 namespace lightcone::render {
 
 void drawPerspective(TimelineFrame& frame)
 {
-    constexpr double clearance = 5; ///< keeps the last event of the past in the clear
+    constexpr double clearance = 5; ///< keeps the last event of the past out of the grey area
     const auto& seen = frame.options.perspective;
     if (!seen || frame.options.lanes.empty()) {
         return;

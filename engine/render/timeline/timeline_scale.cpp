@@ -13,7 +13,7 @@ double inNanoseconds(Duration time)
     return static_cast<double>(time.count());
 }
 
-/// The share of its unfolded width that a fold takes.
+/// Returns a fold's drawn width as a fraction of its unfolded width.
 double foldedShare(const TimeScale& scale, const FoldedInterval& fold)
 {
     return std::min(1.0,
@@ -21,7 +21,7 @@ double foldedShare(const TimeScale& scale, const FoldedInterval& fold)
                         / inNanoseconds(fold.to - fold.from));
 }
 
-/// How much of the fold lies between the instants; negative if `to` is the earlier one.
+/// Returns the folded time between two instants, in nanoseconds. It is negative if `to` < `from`.
 double foldedTime(const FoldedInterval& fold, Instant from, Instant to)
 {
     return inNanoseconds(std::clamp(to, fold.from, fold.to) - std::clamp(from, fold.from, fold.to));
@@ -29,7 +29,8 @@ double foldedTime(const FoldedInterval& fold, Instant from, Instant to)
 
 using EventPositions = std::vector<StepAxis::EventPosition>;
 
-/// The place of an instant in front of the knot `next`. What no knot reaches is far outside.
+/// Interpolates the x of an instant between the position `next` and its predecessor. An instant
+/// before the first position or after the last one is placed far outside.
 double xBeforePosition(const EventPositions& knots, EventPositions::const_iterator next,
                        Instant instant)
 {
@@ -82,7 +83,7 @@ const Rect* StepAxis::boxOf(const trace::Trace& trace, EventId id) const
             return &box->rect;
         }
         const auto& event = trace[id];
-        if (event.kind == Kind::Reply) { // The response has just arrived.
+        if (event.kind == Kind::Reply) { // use the box of the Deliver event just before the Reply
             const auto& before = trace[EventId(std::max<std::uint64_t>(id.value - 1, 1))];
             id = before.kind == Kind::Deliver && before.node == event.node ? EventId(id.value - 1)
                                                                            : EventId{};
@@ -131,7 +132,7 @@ Instant TimeScale::at(double x) const
     const bool forward = x >= gutter;
     const double sign = forward ? 1 : -1;
     double away = std::abs(x - gutter) * nanosecondsPerPixel;
-    // Each fold on the way, nearest first, adds the time that it hides.
+    // Add the time that each fold between the gutter and x hides, starting with the nearest fold.
     for (std::size_t i = 0; i < folds.size(); ++i) {
         const auto& fold = folds[forward ? i : folds.size() - 1 - i];
         const double begin =
@@ -172,7 +173,8 @@ TimeScale TimeScale::fitted(Instant from, Instant to) const
     result.first = from;
     auto& fits = result.nanosecondsPerPixel;
     fits = std::clamp(std::max(1.0, inNanoseconds(to - from)) / room, finest, coarsest);
-    // Folds leave room, which each round gives to the rest.
+    // Folds make the range narrower, so adjust the scale iteratively until the range fills the
+    // plot.
     for (int round = 0; round < 40 && !folds.empty() && to > from; ++round) {
         fits = std::clamp(fits * (result.x(to) - gutter) / room, finest, coarsest);
     }

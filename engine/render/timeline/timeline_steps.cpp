@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-/// The boxes and rounds of the message diagram, where the time axis has room for them.
+/// Draws the message diagram's boxes and rounds on the time axis, where there is space for them.
 namespace lightcone::render {
 namespace {
 
@@ -60,7 +60,7 @@ void drawBoxes(TimelineFrame& frame, const MessageDiagram& diagram)
     std::vector<Rect> boxes;
     for (std::size_t i = 0; i < diagram.steps.size(); ++i) {
         const auto& step = diagram.steps[i];
-        // Faults have their signs, and clients have their bars.
+        // Skip faults and clients, which are already drawn as icons and bars.
         if (!step.lane || step.icon || step.texts.empty()
             || isClient(frame.trace[step.event].node)) {
             continue;
@@ -91,7 +91,7 @@ void drawBoxes(TimelineFrame& frame, const MessageDiagram& diagram)
     }
 }
 
-/// A round has one line, in the row of the landmarks.
+/// Draws each round as a label and a line in the row of the landmarks.
 void drawRounds(TimelineFrame& frame, const MessageDiagram& diagram)
 {
     constexpr double size = 10.5;

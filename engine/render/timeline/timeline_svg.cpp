@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::size_t maxFigureRows = 100;
 
-/// A picture that is handed on explains its guesses itself, in a line below it.
+/// Adds a legend line that explains the markers for guessed arrows and causes, so that an exported
+/// picture can be understood on its own.
 Drawing withKeyOfGuesses(Drawing drawing, const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     if (const auto key = legendOfGuesses(drawing, about, vocabulary); !key.empty()) {

@@ -31,7 +31,7 @@ NodeId receiverOf(const trace::RunInfo& about, const trace::ClusterState& state,
     return best.second;
 }
 
-/// The first other node that runs, and that no cut separates from this one.
+/// Returns the first other running node that has no cut link to the selected node.
 NodeId neighbourOf(const trace::ClusterState& state, NodeId selected)
 {
     const auto found = std::ranges::find_if(state.nodes, [&](const trace::NodeState& node) {
@@ -89,8 +89,9 @@ NodeId freeClientOf(const trace::RunInfo& about, const trace::ClusterState& stat
     if (!trace::capabilitiesOf(about).seesStart) {
         return {};
     }
-    // A load takes the first free client, so among many the last one is the likeliest to stay free.
-    // Among few, reusing the first one keeps the others out of the pictures.
+    // Generated load takes the first free client, so with many clients the last one is the most
+    // likely to stay free. With few clients, reusing the first one keeps the others out of the
+    // pictures.
     const bool takesLast = about.clients.size() > maxClientCards;
     NodeId chosen;
     for (const auto& node : state.nodes) {
@@ -120,7 +121,7 @@ std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about,
     }
     const auto other = neighbourOf(state, selected);
     for (const auto& card : about.card.pictures.offers) {
-        // Without a receiver of its own, the request goes to the selected node.
+        // If the offer names no receiver, the request goes to the selected node.
         const auto receiver = !card.to.empty() ? receiverOf(about, state, card.to, selected)
             : isRunning(*node)                 ? selected
                                                : NodeId();

@@ -16,7 +16,8 @@ flightsAt(const ReplayMoment& replay, const trace::ClusterState& state, const tr
             continue;
         }
         const auto& sent = trace[end.cause];
-        // A lost message falls from the middle of its link, unless its receiver is down.
+        // A lost message should disappear halfway along its link, so its flight time is doubled. A
+        // message to a node that is down travels the whole way.
         const bool arrives = end.kind == Kind::Deliver
             || static_cast<trace::DropReason>(end.detail) == trace::DropReason::Down;
         if (sent.kind == Kind::Send || sent.kind == Kind::Duplicate) {

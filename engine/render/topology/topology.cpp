@@ -31,7 +31,7 @@ void drawHeader(Drawing& drawing, const CardContext& context)
     }
 }
 
-/// A lesson's marks: a ring around a card, and a tag on its upper border.
+/// Draws a lesson's marks. Each mark is a ring around a node's card, with a tag on the top border.
 void drawMarks(LinkCanvas& wiring)
 {
     const auto& context = wiring.context;
@@ -45,7 +45,7 @@ void drawMarks(LinkCanvas& wiring)
     for (const auto& [node, mark] : marks) {
         const auto& card = *wiring.layout.find(node);
         const HitTarget target{HitTarget::Kind::Node, {}, node};
-        // The dashed border and the cross of a crash stay visible.
+        // A crashed node gets no ring, so that its dashed border and its crash icon stay visible.
         const auto* known = context.state.node(node);
         const bool isCrashed = known != nullptr && known->life == trace::Life::Crashed;
         if (!isCrashed) {
@@ -71,8 +71,8 @@ void drawMarks(LinkCanvas& wiring)
     }
 }
 
-/// A frame around the cards of each region, unless other cards stand among them. Returns the names,
-/// which must lie above the links.
+/// Draws a frame around each region's cards, unless the frame would overlap other cards. Returns
+/// the regions' names as a separate drawing, because they must be painted over the links.
 Drawing drawRegions(LinkCanvas& wiring, std::vector<Rect>& frames)
 {
     const auto& context = wiring.context;
@@ -120,8 +120,9 @@ Drawing drawRegions(LinkCanvas& wiring, std::vector<Rect>& frames)
     return names;
 }
 
-/// The panel behind the nodes. Filling a round shape of this size would take longer than all else,
-/// so it is a plain rectangle, and a broad stroke rounds it.
+/// Returns the panel behind the nodes. Filling such a large rounded rectangle would take longer
+/// than painting everything else, so the fill is a plain rectangle and a wide stroke rounds its
+/// corners.
 Drawing nodesPanel(double width, double height)
 {
     Drawing panel{width, height, {}};
@@ -141,12 +142,12 @@ Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& state
     const ShownCluster shown(all, stateOfAll, options, trace);
     const auto& about = shown.about();
     const auto& state = shown.state();
-    // Everything is drawn with type at its normal size, and enlarged at the end.
+    // Draw everything with normal font sizes, and scale the drawing at the end.
     auto placed = layOutInUnits(about, state, options);
     placed.layout.folded = shown.folded();
     const auto& layout = placed.layout;
     if (options.replay) {
-        placed.options.highlight = {}; // it would dim the messages
+        placed.options.highlight = {}; // a highlight would dim the replayed messages
     }
     Drawing drawing;
     const CardContext context{about,

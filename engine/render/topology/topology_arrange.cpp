@@ -54,7 +54,8 @@ bool fits(const CardArea& space, const Centres& centres)
     return true;
 }
 
-/// A regular polygon, stretched to the area, but to at most this ratio of width to height.
+/// Returns the corners of a regular polygon that is stretched to fill the area. `widest` limits the
+/// ratio of width to height.
 Centres onPolygon(const CardArea& space, double widest)
 {
     const double step = 2 * std::numbers::pi / static_cast<double>(space.count);
@@ -79,7 +80,8 @@ Centres onPolygon(const CardArea& space, double widest)
     return centres;
 }
 
-/// A closed curve between a circle (power 2) and a square, from -1 to 1, clockwise from the top.
+/// Returns a superellipse from -1 to 1, clockwise from the top. Power 2 gives a circle, and higher
+/// powers approach a square.
 Centres unitCurve(double power)
 {
     constexpr int steps = 2000;
@@ -94,7 +96,8 @@ Centres unitCurve(double power)
     return points;
 }
 
-/// A unit curve, stretched to an area and measured in cards, so that cards do not touch.
+/// A unit curve that is stretched to an area. Its length is measured in card sizes, so that cards
+/// at equal distances along the curve do not touch.
 class CardCurve
 {
 public:
@@ -148,7 +151,8 @@ std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
         }
         return fits(space, centres) ? std::optional(centres) : std::nullopt;
     }
-    // One ring within another, with the same distances.
+    // The cards do not fit on one ring, so spread them over an outer and an inner ring with equal
+    // spacing.
     const double awayX = space.card.width + 2 * cardGap;
     const double awayY = space.card.height + 2 * cardGap;
     inner = {inner.x + awayX, inner.y + awayY, inner.width - 2 * awayX, inner.height - 2 * awayY};
@@ -169,7 +173,7 @@ std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
     return fits(space, centres) ? std::optional(centres) : std::nullopt;
 }
 
-/// Rows and columns, if no other layout has enough room.
+/// Arranges the cards in a grid. This is the fallback if no other layout fits.
 Centres inGrid(const CardArea& space)
 {
     const auto count = static_cast<double>(space.count);
@@ -218,7 +222,7 @@ struct RowPart
 {
     std::size_t count = 0;
     bool isChain = false;
-    bool backwards = false; ///< a chain turns, so that neighbours stay neighbours
+    bool backwards = false; ///< a wrapped chain alternates direction, to keep neighbours adjacent
 };
 
 std::vector<RowPart> rowPartsOf(const std::vector<CardRow>& rows, double width)

@@ -8,10 +8,11 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t maxCardsToAvoid = 16; ///< among more, all wires are straight
+constexpr std::size_t maxCardsToAvoid = 16; ///< with more cards, all links are straight lines
 constexpr int wireSteps = 14;
 
-/// The share of the way from a point in the rectangle to another point at which it leaves.
+/// Returns the fraction of the line from `from` to `to` at which the line leaves the rectangle.
+/// `from` must be inside the rectangle.
 double leavesAt(const Rect& rect, Point from, Point to)
 {
     const auto byAxis = [](double start, double change, double low, double size) {
@@ -21,7 +22,7 @@ double leavesAt(const Rect& rect, Point from, Point to)
                     byAxis(from.y, to.y - from.y, rect.y, rect.height));
 }
 
-/// The curve between the cards whose middle lies that far beside the straight line.
+/// Returns a curve between two cards. Its midpoint is `aside` away from the straight line.
 std::optional<LinkPath> wireBetween(const Rect& a, const Rect& b, double aside)
 {
     const auto from = a.centre();
@@ -47,7 +48,7 @@ std::optional<LinkPath> wireBetween(const Rect& a, const Rect& b, double aside)
     return wire;
 }
 
-/// From the side of one card that faces another tier to the facing side of the other card.
+/// Returns a straight link between the facing sides of two cards in different tiers.
 std::optional<LinkPath> wireAcrossTiers(const Rect& a, const Rect& b, bool sideways)
 {
     const auto portOf = [sideways](const Rect& card, const Rect& other) {

@@ -26,7 +26,7 @@ constexpr double cardType = 11.5;
 constexpr double factType = 11;
 constexpr double minCardFontSize = 9.5;
 
-/// Whether a word of a condition, or of words with values, fits.
+/// Returns true if `fits` accepts any word in `paths`, which is a condition or a text template.
 template <class Fits>
 bool namesAny(std::string_view paths, const Fits& fits)
 {
@@ -65,7 +65,7 @@ struct StoredKeys
     std::vector<std::string> keys{};
 };
 
-/// The node's data: "a=90 b=110".
+/// Formats the node's key-value store, such as "a=90 b=110".
 StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
 {
     constexpr std::size_t maximum = 24; // more never fit
@@ -82,7 +82,8 @@ StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
     return stored;
 }
 
-/// A state whose fields have no meaning for pictures, as a program gives it: "last read 0-4, 7".
+/// Summarises a state that has no fields with a special meaning for pictures, such as the state
+/// that an external program reports. An example is "last read 0-4, 7".
 std::string fieldsSummary(const Value& state, const CardContext& context)
 {
     constexpr std::size_t maximum = 6; // more never fit
@@ -191,7 +192,7 @@ private:
 
     [[nodiscard]] bool isSilent() const { return m_context.about.card.pictures.facts.empty(); }
 
-    /// Whether the lesson hides a field that this condition or these words name.
+    /// Returns true if the lesson hides a field that the condition or text template refers to.
     [[nodiscard]] bool hides(std::string_view paths) const
     {
         const auto& shape = *m_node.state.shape();
@@ -209,7 +210,8 @@ private:
         return field && hides(m_node.state.shape()->fields[*field].name);
     }
 
-    /// They are the lesson's point, so only those of a node that is down are dimmed.
+    /// Draws the lesson's gauges. They are the lesson's focus, so they are dimmed only if the node
+    /// is down.
     void gauges()
     {
         const auto first = m_drawing.items.size();
@@ -226,7 +228,7 @@ private:
         }
     }
 
-    /// Draws a text from the left edge. Returns where it ends.
+    /// Draws a text that starts at the card's left margin. Returns the x of the text's end.
     double line(std::string text, double base, double right, double size, ColorRole color,
                 Typeface face = Typeface::Ui)
     {
@@ -251,7 +253,7 @@ private:
         }
     }
 
-    /// Authority has a thick border, so that it is visible without colours.
+    /// Draws the card's border. A leader's border is thick, so that it stands out without colours.
     void border()
     {
         Stroke stroke{colorOf(m_role.tone), m_role.tone == Tone::Strong ? 2.6 : 1.6};
@@ -278,7 +280,8 @@ private:
         }
     }
 
-    /// "term 3"; empty if the node has no epoch, or if it means nothing now.
+    /// Returns a text such as "term 3". It is empty if the node has no epoch, or the epoch is
+    /// hidden.
     [[nodiscard]] TextItem epochText() const
     {
         const auto field =
@@ -307,7 +310,7 @@ private:
                 Align::Right};
     }
 
-    /// Draws the epoch between those edges. Returns whether there was room.
+    /// Draws the epoch right-aligned between `left` and `right`. Returns false if it does not fit.
     bool epoch(double base, double left, double right)
     {
         auto item = epochText();
@@ -325,7 +328,7 @@ private:
         return false;
     }
 
-    /// Draws the role, or why the node does nothing. Returns where it ends.
+    /// Draws the node's role, or the reason why it is not running. Returns the x of the text's end.
     double role(double base, double right)
     {
         switch (m_isOld ? Life::Up : m_node.life) {
@@ -362,7 +365,8 @@ private:
                     m_role.tone == Tone::Strong ? Typeface::UiBold : Typeface::Ui);
     }
 
-    /// A card with facts names the timers that tell something.
+    /// Returns true if the timer is worth showing. A protocol card that defines facts must list
+    /// such timers. Without facts, every timer is shown unless the card hides it.
     [[nodiscard]] bool tells(const trace::ArmedTimer& timer) const
     {
         const auto* card =
@@ -370,7 +374,8 @@ private:
         return card != nullptr ? !card->words.empty() : isSilent();
     }
 
-    /// Draws the next timer that tells something. Returns the right edge for the rest of its line.
+    /// Draws a countdown for the next timer that is worth showing. Returns the right edge of the
+    /// space that remains on that line.
     double timer(double base)
     {
         const trace::ArmedTimer* next = nullptr;
@@ -392,7 +397,8 @@ private:
         return m_right - 14;
     }
 
-    /// What the facets tell of a node whose card has no facts: its votes, else its badges and data.
+    /// Summarises the node by its state's facets, for a protocol card that defines no facts. The
+    /// summary is the vote count during an election, and otherwise the node's badges and data.
     [[nodiscard]] std::string factByFacets() const
     {
         const auto& state = m_node.state;
@@ -421,7 +427,7 @@ private:
         return data.empty() ? badges : badges + " · " + data;
     }
 
-    /// Draws the facets' words in the lines that are left.
+    /// Draws the text of factByFacets(), wrapped into the card's remaining lines.
     void wrappedFact(double base, double right)
     {
         const auto lines =
@@ -439,7 +445,8 @@ private:
         }
     }
 
-    /// Returns what the node's oldest open round is missing. A lesson shows only its own facts.
+    /// Returns the votes that the node's oldest open round still needs. The result is empty in a
+    /// lesson, which chooses its own facts.
     [[nodiscard]] RoundShortfall shortfall() const
     {
         if (m_context.trace == nullptr || m_down || m_staging != Staging{}
@@ -471,7 +478,8 @@ private:
         if (isSilent()) {
             return wrappedFact(base, right);
         }
-        // What a busy node waits for replaces its other facts, but not an alarm.
+        // The missing votes of an open round replace the node's other facts, except for alarming
+        // facts.
         const auto missing = shortfall();
         for (const auto& card : m_context.about.card.pictures.facts) {
             if (m_down || m_context.isHiddenByQuestion(card.when)
@@ -498,7 +506,8 @@ private:
         }
     }
 
-    /// Disk and clock faults, on the lower border. Their words are left out where room is short.
+    /// Draws badges for disk and clock faults on the bottom border. A badge shows only its icon if
+    /// its text does not fit.
     void faults()
     {
         constexpr double bare = 17;
@@ -534,11 +543,11 @@ private:
     HitTarget m_hitTarget;
     RoleLabel m_role;
     bool m_isCovered; ///< whether the role is hidden
-    bool m_isOld; ///< whether nothing is heard from it
+    bool m_isOld; ///< true if the node has stopped reporting
     bool m_down;
-    double m_left; ///< the edges of its texts
+    double m_left; ///< the left and right edges of the texts
     double m_right;
-    double m_bottom; ///< of its texts; gauges stand below
+    double m_bottom; ///< the bottom of the texts; gauges are drawn below it
 };
 
 } // namespace

@@ -12,7 +12,7 @@ namespace {
 /// How many events are searched for operations: about a minute of an idle cluster.
 constexpr std::uint64_t maxSearchedForClients = 20'000;
 
-/// What the client was told, or whom it waits for.
+/// Returns a label for the client's response, or for the node that the client is waiting for.
 MessageLabel responseLabelOf(const ClientOperation& exchange, const trace::Trace& trace,
                              const Vocabulary& vocabulary)
 {
@@ -28,7 +28,8 @@ MessageLabel responseLabelOf(const ClientOperation& exchange, const trace::Trace
         return {vocabulary.translate("timed out"), ColorRole::Bad};
     }
     auto label = labelOf(trace, exchange.reply, vocabulary);
-    // An answer may be bad news, such as "aborted": only the card can call it good.
+    // A response is not green by default, because it may be bad news such as "aborted". Only the
+    // protocol's card can mark it as good.
     const bool plain = label.voice == node::Voice::Plain && label.color != ColorRole::Bad;
     label.color = plain ? colorNamedBy(label.text).value_or(ColorRole::Text) : label.color;
     return label;
@@ -147,7 +148,8 @@ ClientOperations clientOperationsAt(const trace::Trace* trace, EventId at,
             --missing;
         }
     }
-    // A client that only sets the nodes up sends messages, but no request that could end.
+    // Drop the clients that sent messages but never a request, such as a client that only
+    // initialises the nodes. This is only certain if the whole trace was searched.
     if (last <= maxSearchedForClients) {
         std::erase_if(found,
                       [](const auto& each) { return !each.second.request && !each.second.reply; });

@@ -21,12 +21,14 @@ namespace {
 
 constexpr std::size_t maxNamed = 16; ///< with more messages than this, they are drawn as dots
 constexpr std::size_t maxNamedOnLink = 4; ///< the same for one link
-constexpr double farthest = 60; ///< from a label to its message
-constexpr double dotStep = 4; ///< dots that are nearer to each other than this become one
-constexpr std::size_t maxRead = 200; ///< with more messages, all of one type look alike
+constexpr double farthest = 60; ///< the max distance from a label to its message
+constexpr double dotStep = 4; ///< dots closer than this are merged
+/// With more messages in flight than this, all messages of one type get the same colour.
+constexpr std::size_t maxRead = 200;
 constexpr std::size_t maxEnded = 6;
 
-/// Deliver or Drop; nothing if the next events up to `last` do not tell.
+/// Returns whether the message was delivered or dropped, or nullopt if no event up to `last` says
+/// so.
 std::optional<trace::Kind> endOfMessage(const trace::Trace& trace, EventId send, std::uint64_t last)
 {
     constexpr std::uint64_t maxLater = 20'000;
@@ -40,7 +42,7 @@ std::optional<trace::Kind> endOfMessage(const trace::Trace& trace, EventId send,
     return std::nullopt;
 }
 
-/// How far a message under way has come, from 0 to 1. Held ones wait in the middle.
+/// Returns the progress of a message in flight, from 0 to 1. A held message stays at 0.5.
 double shareOf(const trace::InFlightMessage& flight, Instant now)
 {
     const auto whole = static_cast<double>((flight.due - flight.sent).count());
@@ -48,8 +50,8 @@ double shareOf(const trace::InFlightMessage& flight, Instant now)
     return flight.held ? 0.5 : whole > 0 ? std::clamp(gone / whole, 0.0, 1.0) : 1.0;
 }
 
-/// Many messages from one node to another: dots that stream along the link. Dots at the same place
-/// become one, so that thousands cost no more than a few hundred.
+/// Draws many messages from one node to another as dots along the link. Dots at the same position
+/// are merged, so thousands of messages cost no more than a few hundred.
 class MessageStream
 {
 public:
@@ -66,7 +68,7 @@ public:
         const auto place = static_cast<std::size_t>(share * m_length / dotStep) * rows + row;
         auto& dot = m_dots[std::min(place, m_dots.size() - 1)];
         ++m_messages;
-        // The worst of several requests is visible.
+        // A merged dot shows the request with the worst status.
         if (!dot.message || weight(status) > weight(dot.status)) {
             dot = {flight.message, share, status};
         }
@@ -74,7 +76,7 @@ public:
 
     void draw(LinkCanvas& wiring, NodeId from, NodeId to) const
     {
-        // Both directions keep to their right, so that requests and answers do not mix.
+        // Each direction keeps to its right side of the link, so requests and responses do not mix.
         const Point side{-m_wire.direction().y, m_wire.direction().x};
         for (std::size_t i = 0; i < m_dots.size(); ++i) {
             const auto& [message, share, status] = m_dots[i];
@@ -124,7 +126,7 @@ private:
     std::size_t m_messages = 0;
 };
 
-/// Draws all messages under way.
+/// Draws all messages in flight.
 class InFlightPainter
 {
 public:
@@ -153,7 +155,7 @@ public:
         for (const auto& sight : sights) {
             drawTail(sight);
         }
-        // And all dots before all labels.
+        // Likewise, all dots are drawn before all labels.
         const auto places = labelRectsFor(sights);
         std::vector<std::pair<const VisibleMessage*, Rect>> labels;
         for (std::size_t i = 0; i < sights.size(); ++i) {
@@ -171,13 +173,13 @@ public:
     }
 
 private:
-    /// A message under way: its way, its position and its appearance.
+    /// A message in flight, with its path, position and appearance.
     struct VisibleMessage
     {
         const trace::InFlightMessage* flight;
         LinkPath wire;
         MessageLabel label;
-        double share = 0; ///< of its way
+        double share = 0; ///< the fraction of the path that it has travelled
         Point at{};
         TextItem textItem{}; ///< empty for a dot
         double width = 10;
@@ -227,7 +229,8 @@ private:
         return sights;
     }
 
-    /// A message that a text is about stays: at its receiver's door, or where it was lost.
+    /// Adds the highlighted messages that are no longer in flight, because a lesson's text refers
+    /// to them. A delivered message stays next to its receiver, and a lost message stays halfway.
     void addEnded(std::vector<VisibleMessage>& sights)
     {
         const auto* trace = m_canvas.trace;
@@ -248,7 +251,7 @@ private:
             }
             const bool lost = *end == trace::Kind::Drop;
             auto& flight = m_ended.emplace_back(trace::InFlightMessage{id, sent.node, sent.peer});
-            flight.held = lost; // it looks the same: dashed, and without a tail
+            flight.held = lost; // draw it like a held message: dashed, and without a tail
             auto label = labelOf(*trace, id, m_options.vocabulary);
             sights.push_back({&flight, std::move(*wire),
                               lost ? MessageLabel{"× " + label.text, ColorRole::Bad} : label,
@@ -257,8 +260,9 @@ private:
         }
     }
 
-    /// Heartbeats pile up on a link that holds them, so only one on each is named. None is, if so
-    /// many links hold some that their names would hide the other messages.
+    /// Returns the links that hold back heartbeats. Heartbeats pile up there, so only one per link
+    /// gets a label. If there are many such links, returns none, because their labels would hide
+    /// the other messages.
     static std::set<NodePair> stalledLinks(const std::vector<VisibleMessage>& sights)
     {
         constexpr std::size_t maxStalled = 3;
@@ -271,8 +275,8 @@ private:
         return links.size() <= maxStalled ? links : std::set<NodePair>();
     }
 
-    /// Gives words to the messages that get some, and puts them first: emphasised ones before
-    /// others.
+    /// Chooses the messages that get labels. Then sorts the messages: emphasised ones first, other
+    /// labelled ones next, and dots last.
     void name(std::vector<VisibleMessage>& sights) const
     {
         const auto telling = std::ranges::count(sights, false, &VisibleMessage::isRoutine);
@@ -288,12 +292,13 @@ private:
                 || (sight.flight->held
                     && stalled.erase({sight.flight->from, sight.flight->to}) > 0);
             if (emphasised || (few && tells)) {
-                // Equal messages say their details once.
+                // Of several messages with the same label, only the first shows the full text.
                 const bool whole = emphasised && text.insert(sight.label.text).second;
                 sight.textItem = pillText(measure, sight.label, whole);
                 sight.width = textBounds(measure, sight.textItem).width + 16;
             }
-            // It begins and ends beside the cards, not on them.
+            // Shorten the path, so that the message starts and ends beside the cards, not on top of
+            // them.
             const auto ahead = sight.wire.direction();
             const double height = sight.textItem.text.empty() ? sight.width : pillHeight;
             const double inset = std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
@@ -415,7 +420,7 @@ private:
             FlightPart::Tail);
     }
 
-    /// Positions for the labelled messages. These precede the dots in `sights`.
+    /// Returns the label rectangles of the labelled messages, which precede the dots in `sights`.
     [[nodiscard]] std::vector<Rect> labelRectsFor(const std::vector<VisibleMessage>& sights) const
     {
         std::vector<MovingLabel> labels;
@@ -427,7 +432,8 @@ private:
         return resolveLabelOverlaps(labels, m_canvas.occupied, m_options.width, m_options.height);
     }
 
-    /// Finds a free place for a label: the wanted one if possible. Nothing if there is no room.
+    /// Reserves a free rectangle for a label, preferably `place`. Returns nullopt if there is no
+    /// space.
     std::optional<Rect> freeRectFor(const VisibleMessage& sight, const Rect& place)
     {
         const double away =

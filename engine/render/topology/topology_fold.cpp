@@ -13,9 +13,9 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t maxUnfoldedCards = 12;
-constexpr double areaPerCard = 17'000; ///< square pixels, with the distance to its neighbours
+constexpr double areaPerCard = 17'000; ///< in square pixels, including the gaps around the card
 
-/// Nothing if the card hides it now.
+/// Returns the node's epoch, or nullopt if it has none or the protocol's card currently hides it.
 std::optional<std::uint64_t> shownEpochOf(const trace::RunInfo& about, const trace::NodeState& node)
 {
     const auto field =
@@ -55,7 +55,8 @@ std::map<NodeId, std::string> appearanceKeysOf(const trace::RunInfo& about,
             }
         }
     }
-    // Nodes on one side of a partition are cut off from the same nodes.
+    // Add each node's links to its key. The nodes on one side of a partition get equal keys,
+    // because they are cut off from the same nodes.
     std::set<std::pair<NodeId, std::string>> links;
     for (const auto& link : state.links) {
         links.emplace(link.from, link.cut ? fmt::format(">{}", link.to.value) : link.model);
@@ -165,7 +166,8 @@ void ShownCluster::foldState()
             state.links.push_back(link);
         }
     }
-    // What goes to many of a card's nodes, or comes from them, is drawn once.
+    // Messages of one type between the same two cards are drawn once if a card stands for several
+    // nodes.
     std::set<std::tuple<NodeId, NodeId, std::uint16_t>> drawn;
     for (auto flight : all.flights) {
         const bool isFolded = m_folded.contains(flight.from) || m_folded.contains(flight.to);

@@ -68,7 +68,8 @@ bool hullContains(const std::vector<Point>& hull, Point point)
     return true;
 }
 
-/// Returns one area for all cards. If that would include another node, each card gets its own.
+/// Returns one area for all cards of the group. If that area would enclose another node, returns a
+/// separate area for each card.
 std::vector<std::vector<Rect>> areasOf(const NodeGroup& group, const TopologyLayout& layout)
 {
     const auto hull = hullAround(group.cards, 0);

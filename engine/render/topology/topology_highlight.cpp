@@ -12,7 +12,7 @@ using describe::Value;
 
 namespace {
 
-constexpr std::size_t maxCarried = 64; ///< entries that light up at once
+constexpr std::size_t maxCarried = 64; ///< the max number of entries highlighted at once
 
 bool isCommand(const Value& value)
 {
@@ -21,7 +21,7 @@ bool isCommand(const Value& value)
 
 struct DimVisitor
 {
-    /// Backgrounds stay, because they hide the links behind the cards.
+    /// Dims a fill. Background colours stay opaque, because they hide the links behind the cards.
     static void fill(Fill& fill)
     {
         const bool ground = fill.color == ColorRole::Background || fill.color == ColorRole::Panel
@@ -39,7 +39,7 @@ struct DimVisitor
     void operator()(RectItem& rect) const
     {
         if (rect.filled && rect.fill.color == ColorRole::Cursor) {
-            return; // a lit log entry on a card that is not lit
+            return; // keep a highlighted log entry bright on a dimmed card
         }
         stroke(rect.stroke);
         fill(rect.fill);

@@ -11,8 +11,8 @@ namespace {
 constexpr int rounds = 40;
 constexpr double apart = 2; ///< between two labels
 
-/// The shortest move that takes `label` out of `from`. `leaning` gives the direction if both
-/// rectangles have the same centre.
+/// Returns the shortest offset that moves `label` out of `from`. `leaning` gives the direction if
+/// both rectangles have the same centre.
 Point separationOffset(const Rect& from, const Rect& label, double margin, Point leaning)
 {
     const auto a = from.centre();

@@ -17,7 +17,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr CardExtent usualStage{460, 340}; ///< type has its normal size in this room
+constexpr CardExtent usualStage{460, 340}; ///< at this size, fonts have their normal size
 constexpr double maxScale = 2.5;
 constexpr double clientHeight = 40;
 constexpr double narrowestClient = 116;
@@ -25,16 +25,18 @@ constexpr double widestClient = 190;
 constexpr double clientGap = 8;
 constexpr double stageCorner = 26; ///< stays free for the window's buttons
 
-/// The members in the order of their places, and the rows that they form; none on a ring.
+/// The members in layout order, and the rows that they form. A ring layout has no rows.
 struct MemberRows
 {
     std::vector<const node::Member*> members{};
     std::vector<CardRow> rows{};
-    bool isSilent = false; ///< its card has no facts, so cards need room for badges and data
-    std::vector<std::vector<std::size_t>> regions{}; ///< the places of their members
+    /// True if the protocol's card defines no facts. The nodes' cards then need space for badges
+    /// and data.
+    bool isSilent = false;
+    std::vector<std::vector<std::size_t>> regions{}; ///< each region's indexes into `members`
 };
 
-/// Whether data goes past that tier, from an earlier one to a later one.
+/// Returns true if a data path skips this tier, going from an earlier tier to a later tier.
 bool isBypassed(const trace::RunInfo& about, std::uint32_t tier)
 {
     const ValueFormatter parameters(about, &about.parameters);
@@ -49,8 +51,9 @@ bool isBypassed(const trace::RunInfo& about, std::uint32_t tier)
     });
 }
 
-/// A row for each tier. But tiers of one node with the same role form a chain, and a node that data
-/// bypasses stands beside the tier before it.
+/// Arranges the members in one row per tier, with two exceptions. Consecutive single-node tiers
+/// with the same role share a row as a chain. A single node that the data path skips joins the
+/// previous tier's row.
 MemberRows castOf(const trace::RunInfo& about)
 {
     MemberRows cast{{}, {}, about.card.pictures.facts.empty()};
@@ -91,7 +94,7 @@ MemberRows castOf(const trace::RunInfo& about)
     return cast;
 }
 
-/// The planned clients, and those that have come.
+/// Returns the clients to draw: those in the run's configuration, and those that appeared later.
 std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterState& state,
                               const TopologyOptions& options)
 {
@@ -125,8 +128,8 @@ std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterS
     return clients;
 }
 
-/// Clients have their strip whether there are any or not: left in a wide picture, otherwise above
-/// tiers and below a ring.
+/// The areas for members and clients. The clients' strip is reserved even if there are no clients
+/// yet. It is on the left in a wide picture, and otherwise above tiers or below a ring.
 struct StageAreas
 {
     Rect members;
@@ -154,7 +157,7 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
                 {all.x + stageCorner, all.y, strip, all.height},
                 true};
     }
-    // Alone on the stage, there is room for an answer on its way.
+    // If this is the only picture on the stage, leave a gap that can show a response in flight.
     const double apart =
         stagingOf(options.vocabulary).hasSinglePicture() && all.height > 320 ? 40 : 16;
     const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
@@ -194,11 +197,11 @@ struct CardChoice
 {
     CardSize size;
     CardExtent extent;
-    double narrowest; ///< in a row
-    double between; ///< rows
+    double narrowest; ///< the min card width in a row
+    double between; ///< the min gap between rows
 };
 
-/// The cards to try, largest first. Only cards without facts take the first.
+/// The card sizes to try, largest first. The first is only for protocols that define no facts.
 constexpr std::array cardChoices{
     CardChoice{CardSize::Large, {150, 68}, 120, 30}, CardChoice{CardSize::Large, {132, 54}, 62, 24},
     CardChoice{CardSize::Large, {112, 54}, 62, 20},  CardChoice{CardSize::Large, {100, 54}, 62, 16},
@@ -211,7 +214,7 @@ struct CardArrangement
     bool hasClientsInRegions = false;
 };
 
-/// A lesson's card has no line for facts that it hides, and has room for its gauges.
+/// Adjusts a card size for a lesson: removes the line for hidden facts, and adds space for gauges.
 CardChoice staged(CardChoice choice, const TopologyOptions& options)
 {
     constexpr double withoutFacts = 40;
@@ -225,7 +228,8 @@ CardChoice staged(CardChoice choice, const TopologyOptions& options)
     return choice;
 }
 
-/// A column for each region, below its name. The members of a tier stand at the same height in all.
+/// Places each region's members in a column below the region's name. A tier starts at the same
+/// height in all columns. Returns nullopt if the cards do not fit.
 std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& area,
                                          const CardChoice& choice)
 {
@@ -254,7 +258,8 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
         first += row.count;
     }
     const double above =
-        regionHeading + (cast.rows.empty() ? 26 : 6); // the window's buttons, or the clients
+        // Space for the window's buttons or the clients.
+        regionHeading + (cast.rows.empty() ? 26 : 6);
     const double spare = area.height - above - 2 - choice.extent.height;
     const double step = spare / static_cast<double>(std::max<std::size_t>(lines, 2) - 1);
     const bool isWhole = std::ranges::count(places, 0.0, &Rect::width) == 0;
@@ -268,7 +273,8 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
     return places;
 }
 
-/// Without a strip for the clients. A heading must be wide enough for their tag and the name.
+/// Arranges the members in regions, without a strip for the clients. Each region's heading must be
+/// wide enough for the clients' tag and the region's name.
 std::optional<CardArrangement> seatWithClientsInRegions(const MemberRows& cast,
                                                         const TopologyOptions& options)
 {

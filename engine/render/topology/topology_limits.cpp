@@ -7,7 +7,7 @@
 namespace lightcone::render {
 namespace {
 
-/// Above or below the node's card. A bar at its lower edge shows `share`.
+/// Adds a badge above or below the node's card. A bar at the badge's bottom edge shows `share`.
 void addLimitBadge(Drawing& badges, LinkCanvas& wiring, NodeId node, std::string text,
                    ColorRole color, double share)
 {
@@ -49,7 +49,7 @@ Drawing drawUtilisation(LinkCanvas& wiring)
         return badges;
     }
     auto slowed = slowedNodesAt(*wiring.trace, context.state.event);
-    std::set<NodeId> labelled; // A card names only its busiest resource.
+    std::set<NodeId> labelled; // each card shows only its busiest resource
     for (const auto& busy : trace::utilisationAt(*wiring.trace, context.state.event)) {
         const auto* state = context.state.node(busy.node);
         if (state != nullptr && state->life != trace::Life::Up) {

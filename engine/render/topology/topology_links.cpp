@@ -10,16 +10,17 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t maxMeshNodes = 9; ///< up to this number of nodes, all links are drawn
-constexpr std::size_t maxLinedNodes = 40; ///< and up to this number the ways of data
-constexpr std::size_t manyLinks = 16; ///< more are drawn lighter
-constexpr std::size_t maxLabelledLinks = 5; ///< of more, only the one under the pointer has words
+constexpr std::size_t maxLinedNodes = 40; ///< up to this number, data paths are drawn
+constexpr std::size_t manyLinks = 16; ///< with more links than this, they are drawn fainter
+/// If more links than this are changed, only the link under the mouse pointer gets a label.
+constexpr std::size_t maxLabelledLinks = 5;
 
-/// What is known of the link between two nodes. Index 0 is the direction from the first of its
-/// Pair.
+/// The state of the link between two nodes. Index 0 is the direction from the first node of the
+/// NodePair to the second.
 struct LinkStatus
 {
     std::array<const trace::LinkState*, 2> states{};
-    std::array<bool, 2> carries{}; ///< data takes this way
+    std::array<bool, 2> carries{}; ///< true if data flows in this direction
 
     [[nodiscard]] bool isCut(std::size_t way) const
     {
@@ -98,7 +99,8 @@ private:
         return nodes;
     }
 
-    /// Adds the ways that the card names. Returns whether it names any for these parameters.
+    /// Adds the data paths that the protocol's card defines. Returns true if it defines any for the
+    /// run's parameters.
     bool byCard()
     {
         const ValueFormatter parameters(m_context.about, &m_context.about.parameters);
@@ -120,7 +122,8 @@ private:
         return named;
     }
 
-    /// Adds the chain that the node with the newest epoch knows. Returns whether any knows one.
+    /// Adds the replication chain as known by the node with the highest epoch. Returns true if any
+    /// node knows a chain.
     bool byOrder()
     {
         using describe::Facet;
@@ -161,7 +164,8 @@ private:
         }
     }
 
-    /// All links of a ring. In tiers, those of a node beside the way of data to other roles.
+    /// Adds the links that are not data paths. A ring gets all links. In tiers, a node that is on
+    /// no data path, such as a coordinator, is linked to all nodes with other roles.
     void quietLinks()
     {
         std::set<NodeId> onAWay;
@@ -280,7 +284,7 @@ public:
             return;
         }
         const double width = m_canvas.context.measure.width(text, Typeface::Ui, 10);
-        if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors are its mark
+        if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors icon already marks the link
             if (const auto plate = reserveRect(width + 14, 16)) {
                 add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
                 add(TextItem{{plate->x + 7, plate->y + 11.5}, text, ColorRole::Bad, 10});
@@ -297,7 +301,8 @@ public:
 private:
     void add(Shape shape) { m_canvas.drawing.add(std::move(shape), m_hitTarget); }
 
-    /// Returns the directions in which data flows, but none that a message on the link opposes.
+    /// Returns the directions that get an arrowhead. A one-way data path loses its arrowhead while
+    /// a message travels in the opposite direction.
     [[nodiscard]] std::array<bool, 2> arrowheads() const
     {
         auto heads = m_facts.carries;
@@ -313,7 +318,7 @@ private:
         return heads;
     }
 
-    /// `arrows`: at its end, and at its start.
+    /// Draws the path. `arrows[0]` adds an arrowhead at its end, and `arrows[1]` at its start.
     void line(const LinkPath& wire, const Stroke& stroke, std::array<bool, 2> arrows = {})
     {
         auto points = wire.points;
@@ -352,7 +357,8 @@ private:
         return node != nullptr && node->life == trace::Life::Crashed;
     }
 
-    /// A free place on the link, so that the marks of links that cross do not hide each other.
+    /// Reserves a free rectangle along the link, so that the icons of crossing links do not
+    /// overlap.
     std::optional<Rect> reserveRect(double width, double height)
     {
         for (const double share : {0.5, 0.38, 0.62, 0.26, 0.74}) {
@@ -387,7 +393,7 @@ void drawLinks(LinkCanvas& wiring, const ClientOperations& exchanges)
     std::size_t changed = 0;
     for (const auto& [pair, facts] : LinkFinder(wiring).find(exchanges)) {
         changed += facts.isChanged() ? 1 : 0;
-        // The wall stands for the links that it cuts.
+        // Links that cross the partition wall are not drawn, because the wall represents them.
         const auto one = sides.find(pair.first);
         const auto other = sides.find(pair.second);
         const bool walled = !sides.empty() && facts.isCut(0) && facts.isCut(1)

@@ -21,7 +21,8 @@ using namespace std::chrono_literals;
 constexpr std::uint64_t maxSearched = 20'000;
 constexpr Duration lately = 100ms;
 constexpr std::size_t manyRequests = 10; ///< this many recent requests count as load
-constexpr int maxHops = 3; ///< between a message and the one that named its request
+/// How many causal hops to search backwards for the message that names a request.
+constexpr int maxHops = 3;
 
 } // namespace
 
@@ -100,7 +101,7 @@ std::optional<RequestStatus> RequestStatusFinder::statusOf(const trace::InFlight
     }
     findStartTimes();
     const auto begun = m_begun.find(request);
-    // A request that began before the searched events has waited for long.
+    // A request that began before the searched events has waited a long time, so it is red.
     return RequestStatus{RequestStatus::Kind::Waits,
                          begun == m_begun.end() ? ColorRole::Bad
                                                 : waitColor(m_now - begun->second, m_timeout)};
@@ -119,7 +120,8 @@ RequestId RequestStatusFinder::requestIn(const node::PayloadPtr& payload)
     return field ? payload->describe().held().children()[*field].asRequest() : RequestId{};
 }
 
-/// A message may name only a ticket. Then an earlier message that caused it names the request.
+/// Finds a message's request by following its causes backwards. This is needed if the message
+/// carries only a protocol's own ticket number instead of the request ID.
 RequestId RequestStatusFinder::requestOfMessage(EventId message)
 {
     const auto known = [this](EventId id) {

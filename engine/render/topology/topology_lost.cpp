@@ -36,8 +36,8 @@ public:
         const bool atDoor = static_cast<trace::DropReason>(drop.detail) == trace::DropReason::Down;
         const auto text = labelOf(*m_canvas.trace, id, options.vocabulary);
         const bool routine = text.voice == node::Voice::Routine;
-        // Overlapping texts are unreadable, so only the newest lost message on a link has a label,
-        // and only if nothing is in its way until it is gone.
+        // Overlapping labels are unreadable, so only the newest lost message on a link gets a
+        // label. The label's whole falling path must also be free.
         if (!routine && !text.text.empty() && m_canvas.layout.size != CardSize::Small
             && m_fallen.insert({drop.node, drop.peer}).second) {
             const auto words = pillText(m_canvas.context.measure, text, false);

@@ -29,7 +29,7 @@ std::set<NodePair> severedLinks(const trace::ClusterState& state)
     return twice;
 }
 
-/// The groups of nodes that reach each other, also through others.
+/// Returns the connected components of the nodes, ignoring the severed links.
 std::vector<std::vector<NodeId>> groupsAmong(std::vector<NodeId> left,
                                              const std::set<NodePair>& severed)
 {
@@ -48,7 +48,8 @@ std::vector<std::vector<NodeId>> groupsAmong(std::vector<NodeId> left,
     return groups;
 }
 
-/// What belongs to a side: its cards, and ties that make one area of cards that are not neighbours.
+/// The shape of one side of a partition: its cards, and line segments ("ties") that join distant
+/// cards into one area.
 struct SideShape
 {
     std::vector<Rect> cards{};
@@ -74,7 +75,8 @@ struct SideShape
     }
 };
 
-/// Two points between which a straight wall runs, if one has room between the two sides.
+/// If a straight wall fits between the two sides, returns two points whose perpendicular bisector
+/// is that wall.
 std::optional<std::pair<Point, Point>> polesOfSides(const SideShape& one, const SideShape& other)
 {
     constexpr int directions = 48;
@@ -117,7 +119,7 @@ std::vector<SideShape> shapesOfSides(const SideByNode& sides, const TopologyLayo
         shapes[1].cards = {Rect{poles->second.x, poles->second.y}};
         return shapes;
     }
-    // Ties of two sides could cross, so only the second side has them.
+    // Only the second side gets ties, because the ties of two sides could cross.
     const auto& cards = shapes[1].cards;
     for (std::size_t a = 0; a < cards.size() && cards.size() <= maxTiedCards; ++a) {
         for (auto b = a + 1; b < cards.size(); ++b) {
@@ -138,12 +140,12 @@ std::vector<SideShape> shapesOfSides(const SideByNode& sides, const TopologyLayo
 struct OutlinePoint
 {
     Point at;
-    bool onRim; ///< of the picture, where no wall is needed
+    bool onRim; ///< true on the picture's edge, where no wall is drawn
 };
 using SideOutline = std::vector<OutlinePoint>;
 
-/// A grid that knows which side is nearest to each of its points. The wall runs where two are
-/// equally near, so it touches no card, however the sides are mixed.
+/// A grid that stores the nearest side for each of its points. The wall runs where two sides are
+/// equally near, so it touches no card, even if the sides' cards are interleaved.
 class SideField
 {
 public:
@@ -165,10 +167,11 @@ public:
         }
     }
 
-    /// The closed outlines of a side, clockwise; those of holes counterclockwise.
+    /// Returns the closed outlines of a side. Outer outlines are clockwise, and those of holes are
+    /// counterclockwise.
     [[nodiscard]] std::vector<SideOutline> outlinesOf(std::size_t side) const
     {
-        // Marching squares. An edge is a point of the side and its neighbour outside.
+        // Marching squares. An Edge is a grid point inside the side and its neighbour outside.
         using Edge = std::pair<std::size_t, std::size_t>;
         std::map<Edge, Edge> next;
         for (std::size_t i = 0; i + m_columns + 1 < m_nearest.size(); ++i) {
@@ -204,7 +207,8 @@ private:
         double distance = std::numeric_limits<double>::max();
     };
 
-    /// With a line beyond each edge of the area, which closes all outlines.
+    /// Returns the number of grid lines for a length. It includes an extra line beyond each edge of
+    /// the area, so that every outline is closed.
     static std::size_t linesFor(double length)
     {
         return static_cast<std::size_t>(std::clamp(length / 7, 2.0, 90.0)) + 2;
@@ -243,7 +247,8 @@ private:
     std::vector<Nearest> m_nearest;
 };
 
-/// Returns the picture, without the strip of the clients if no client in it belongs to a side.
+/// Returns the area that the wall may cross: the whole picture, minus the clients' strip if no
+/// client in that strip belongs to a side.
 Rect walledArea(const LinkCanvas& wiring, const SideByNode& sides)
 {
     const auto& options = wiring.context.options;
@@ -267,7 +272,7 @@ Rect walledArea(const LinkCanvas& wiring, const SideByNode& sides)
     return {left, top, std::max(1.0, options.width - 10 - left), std::max(1.0, bottom - top)};
 }
 
-/// The parts of an outline that are not on the rim.
+/// Returns the parts of an outline that are not on the picture's edge.
 std::vector<std::vector<Point>> wallsAlong(SideOutline outline)
 {
     const auto rim = std::ranges::find(outline, true, &OutlinePoint::onRim);
@@ -285,7 +290,8 @@ std::vector<std::vector<Point>> wallsAlong(SideOutline outline)
     return walls;
 }
 
-/// With enough points for the wall's name to find a place.
+/// Returns an outline around a frame, with enough points to offer several positions for the wall's
+/// label.
 SideOutline outlineAround(const Rect& frame)
 {
     constexpr int steps = 8;
@@ -317,7 +323,7 @@ void tintSide(Drawing& drawing, const SideOutline& outline, std::size_t side)
     }
 }
 
-/// Names the wall near an end, where few messages pass.
+/// Draws the wall's label near one of its ends, where few messages pass.
 void labelWall(LinkCanvas& wiring, const std::vector<Point>& wall, bool hovered)
 {
     const HitTarget target{HitTarget::Kind::Wall};
@@ -390,7 +396,7 @@ std::optional<Rect> positionOnOwnSide(NodeId client, const TopologyLayout& layou
                                       const SideByNode& sides, const TopologyOptions& options)
 {
     constexpr int steps = 24;
-    constexpr double minGap = 16; // also for the label below the card
+    constexpr double minGap = 16; // leaves space for the label below the card
     constexpr double maxWidth = 132;
     const Rect windowButtons{0, 0, 40, 60};
     auto card = layout.clients.at(client);
@@ -448,7 +454,7 @@ SideByNode sidesOf(const trace::ClusterState& state, const TopologyLayout& layou
         }
     }
     auto groups = groupsAmong(running, severed);
-    // A card counts for all the nodes that share it.
+    // Sort the groups by size. A shared card counts once for each node that it represents.
     std::ranges::stable_sort(groups, std::greater<>(), [&](const std::vector<NodeId>& cards) {
         return std::ssize(cards) + std::ranges::count_if(layout.folded, [&](const auto& each) {
                    return each.first != each.second && std::ranges::count(cards, each.second) > 0;

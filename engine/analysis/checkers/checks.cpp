@@ -10,7 +10,7 @@
 namespace lightcone::analysis::checkers {
 namespace {
 
-/// Files keep a suspect rule as one that is not judged, with this before the reason.
+/// Trace files store a suspect verdict as "not checked", with this prefix before the reason.
 constexpr std::string_view suspectMark = "suspect: ";
 
 } // namespace

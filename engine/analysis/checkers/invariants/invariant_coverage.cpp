@@ -18,7 +18,7 @@ const describe::Value* parameterNamed(const trace::RunInfo& about, std::string_v
     return about.parameters.exists() ? about.parameters.find(name) : nullptr;
 }
 
-/// The value of "r+w".
+/// Returns the value of a sum of parameters, such as "r+w".
 double sumOfParameters(const trace::RunInfo& about, const std::string& sum)
 {
     std::vector<std::string> names;
@@ -56,7 +56,8 @@ bool meetsTerm(const trace::RunInfo& about, const std::string& term)
     return negated == (choices.find("|" + word + "|") == std::string::npos);
 }
 
-/// Whether the parameters meet a condition such as "strategy=chain|quorum and lease!=0 and r+w>n".
+/// Returns whether the parameters meet a condition such as "strategy=chain|quorum and lease!=0 and
+/// r+w>n".
 bool meetsCondition(const trace::RunInfo& about, const std::string& condition)
 {
     std::vector<std::string> terms;

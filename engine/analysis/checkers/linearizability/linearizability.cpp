@@ -14,14 +14,14 @@ namespace lightcone::analysis::checkers {
 
 namespace {
 
-/// An object that is judged alone.
+/// The operations on one object, such as a key. Each object is checked independently.
 struct HistoryPartition
 {
     std::string key;
     OperationIndices indices;
 };
 
-/// Judges one object.
+/// Checks whether the history of one object is linearizable.
 class ObjectChecker
 {
 public:
@@ -73,8 +73,8 @@ private:
         return found;
     }
 
-    /// Finds the first ending that makes the history impossible, by bisection: if the history is
-    /// possible up to a position, it is possible up to every earlier one.
+    /// Finds the first completion that makes the history non-linearizable. Bisection works because
+    /// every prefix of a linearizable history is linearizable.
     void narrow()
     {
         std::vector<std::uint32_t> ends;
@@ -82,7 +82,7 @@ private:
             return of(place).ending == OperationStatus::Ok;
         });
         std::ranges::sort(ends, {}, [&](std::uint32_t place) { return of(place).closed; });
-        std::size_t possible = 0; // the number of endings
+        std::size_t possible = 0; // completions in the longest prefix known to be linearizable
         std::size_t impossible = ends.size();
         while (impossible - possible > 1) {
             const auto middle = possible + (impossible - possible) / 2;
@@ -101,8 +101,8 @@ private:
         m_result.possibleValues = m_object.possibleValuesAt(culprit);
     }
 
-    /// Places the operations of the order in time: halfway between the earliest and the latest
-    /// moment that their own times and the order allow.
+    /// Assigns a linearization point to each operation of the order. The point lies halfway between
+    /// the earliest and the latest time that the operation's interval and the order allow.
     void assignPoints()
     {
         const auto& order = m_result.order;
@@ -126,7 +126,7 @@ private:
     const History& m_history;
     const HistoryPartition& m_part;
     ObjectHistory& m_object;
-    Instant m_end; ///< of the history
+    Instant m_end; ///< the end of the history
     KeyResult m_result;
 };
 
@@ -147,7 +147,8 @@ Result<std::unique_ptr<ObjectHistory>> subjectOf(const History& history, ObjectM
     return makeRegisterHistory(history, part.indices, meter);
 }
 
-/// The error names an operation that the model does not know.
+/// Splits the history into objects that can be checked independently. Fails if the model does not
+/// support one of the operations.
 Result<std::vector<HistoryPartition>> partsOf(const History& history, ObjectModel model)
 {
     std::map<std::string, OperationIndices, std::less<>> keys;
@@ -185,7 +186,7 @@ Result<std::vector<HistoryPartition>> partsOf(const History& history, ObjectMode
     return parts;
 }
 
-/// Whether the answer depends on the object's value.
+/// Returns whether the operation's response depends on the object's value, as that of a read does.
 bool tells(const Operation& operation)
 {
     const bool changesBlindly = operation.action == Action::Write
@@ -194,7 +195,9 @@ bool tells(const Operation& operation)
     return operation.ending == OperationStatus::Ok && (operation.missed || !changesBlindly);
 }
 
-/// A symbol looks like a text, and long values are shortened. This shows where such values differ.
+/// Returns a remark that shows how the observed value differs from a possible value that is
+/// displayed identically. For example, a symbol is displayed like a string, and long values are
+/// truncated.
 std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>& couldHold)
 {
     const auto& seen = culprit.missed   ? culprit.found

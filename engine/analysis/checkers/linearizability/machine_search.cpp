@@ -49,8 +49,8 @@ std::uint32_t MachineSearch::last() const
     return m_performed.empty() ? none : m_performed.back();
 }
 
-/// Whether the last operation, `open`, can be moved after `next` or omitted without making the
-/// order worse. `open` has no end.
+/// Returns whether `open`, the last operation of the order, could instead follow `next` or be
+/// omitted, with the same resulting state. `open` is an operation that never completed.
 bool MachineSearch::canWait(std::uint32_t open, std::uint32_t next)
 {
     Fingerprint without;
@@ -60,7 +60,7 @@ bool MachineSearch::canWait(std::uint32_t open, std::uint32_t next)
     const bool possible = m_machine.perform(next);
     if (possible) {
         without = m_machine.state();
-        // If two operations without end can be exchanged, the earlier one goes first.
+        // If two incomplete operations commute, only the order with the earlier one first is tried.
         if ((!isOpen(next) || next < open) && m_machine.perform(open)) {
             canBeLater = true;
             later = m_machine.state();
@@ -77,7 +77,8 @@ bool MachineSearch::canWait(std::uint32_t open, std::uint32_t next)
     return both == without || (canBeLater && both == later);
 }
 
-/// Adds one operation to the order. Returns false and changes nothing if it cannot stand there.
+/// Appends an operation to the order. Returns false and changes nothing if the operation is illegal
+/// there, or if that order is redundant (see canWait()).
 bool MachineSearch::perform(std::uint32_t operation)
 {
     const auto before = last();
@@ -109,8 +110,8 @@ void MachineSearch::undo()
     }
 }
 
-/// Performs all operations that can happen now and change nothing. Returns whether an order is
-/// still possible.
+/// Performs all operations that can happen now and leave the state unchanged, such as reads.
+/// Returns whether a linearization is still possible.
 bool MachineSearch::performPureOperations()
 {
     if (m_machine.isDeadEnd()) {
@@ -124,8 +125,8 @@ bool MachineSearch::performPureOperations()
     return !m_machine.isDeadEnd();
 }
 
-/// Whether `open`, an operation without end, can affect one of the `next` operations. The
-/// operations without end that were performed right before must affect the same one.
+/// Returns whether the incomplete operation `open` can affect one of the `next` operations. Any
+/// incomplete operations at the end of the current order must also affect that operation.
 bool MachineSearch::canAffectNext(std::uint32_t open, const std::vector<std::uint32_t>& next) const
 {
     return std::ranges::any_of(next, [&](std::uint32_t each) {
@@ -141,8 +142,8 @@ bool MachineSearch::canAffectNext(std::uint32_t open, const std::vector<std::uin
     });
 }
 
-/// Lists the possible next operations, the most likely last, because choices are taken from the
-/// end.
+/// Pushes the operations that can come next onto the stack of choices. The most promising operation
+/// is pushed last, so it is tried first.
 void MachineSearch::collectChoices()
 {
     const auto& spans = m_machine.spans();
@@ -164,8 +165,8 @@ void MachineSearch::collectChoices()
     m_choices.insert(m_choices.end(), next.begin(), next.end());
 }
 
-/// Whether this configuration is new. A configuration right after an operation without end is not
-/// remembered, because its successors depend on the preceding operations.
+/// Records the current configuration, and returns whether it is new. A configuration right after an
+/// incomplete operation is not recorded, because its successors depend on the preceding operations.
 bool MachineSearch::markVisited()
 {
     if (isOpen(last())) {

@@ -17,11 +17,11 @@ namespace {
 using history::edn::Kind;
 using history::edn::Value;
 
-/// A step of a transaction: [:read x 1], [:write x 1].
+/// One step of a transaction, such as [:read x 1] or [:write x 1].
 struct RegisterAccess
 {
     bool writes = false;
-    std::string reg; ///< its name, an EDN text
+    std::string reg; ///< the register's name, as EDN text
     Datum value{};
 };
 
@@ -111,7 +111,8 @@ private:
         return fact->second;
     }
 
-    /// A transaction's reads of its own writes say nothing about the registers.
+    /// Adds a transaction's reads and final writes to `step`. Reads of the transaction's own writes
+    /// are omitted, because they say nothing about the registers.
     void add(const std::vector<RegisterAccess>& accesses, RegistersStep& step)
     {
         std::map<std::string, Datum> reads;
@@ -157,16 +158,16 @@ private:
     }
 
     SearchBudget& m_budget;
-    std::map<std::string, std::uint32_t> m_registers; ///< numbers by name
+    std::map<std::string, std::uint32_t> m_registers; ///< the number of each register, by name
     std::map<std::pair<std::uint32_t, Datum>, std::uint32_t> m_facts;
-    std::vector<std::uint32_t> m_registerOf; ///< by fact
+    std::vector<std::uint32_t> m_registerOf; ///< the register of each fact (register and value)
     std::vector<InitialValue> m_values; ///< by fact: the register's name and value
     std::vector<std::uint32_t> m_initial; ///< by register: its initial fact
     std::vector<RegistersStep> m_steps;
     std::vector<std::uint32_t> m_learnt;
 };
 
-/// Numbers that are joined into groups; one member represents each group.
+/// Disjoint sets of numbers. One member represents each set.
 class UnionFind
 {
 public:

@@ -11,12 +11,14 @@
 namespace lightcone::analysis::checkers {
 namespace {
 
-/// The detail of the note. Its tag is that of the key, and its cause the event that it follows.
+/// The `detail` that marks a Note event as a write by an outside client. The note's tag identifies
+/// the key, and its cause is an event that preceded the write.
 constexpr std::uint8_t outsideWriteDetail = 3;
 constexpr std::uint16_t tagOfAnyKey = 0;
 
-/// FNV-1a of its beginning, because messages shorten long keys. Files keep it. Two keys with one
-/// tag make a breach suspect, and never the reverse.
+/// Returns a 16-bit FNV-1a hash of the key. Only the first 128 bytes are hashed, because messages
+/// truncate long keys. Trace files store this tag. A collision can downgrade a violation to
+/// "suspect", but never the reverse.
 std::uint16_t tagOfKey(std::string_view key)
 {
     std::uint32_t hash = 2'166'136'261U;
@@ -26,7 +28,8 @@ std::uint16_t tagOfKey(std::string_view key)
     return static_cast<std::uint16_t>(hash % 0xFFFFU + 1);
 }
 
-/// Whether a text among the parameters has it, as Raft's initial logs do.
+/// Returns whether any string parameter contains the value. For example, Raft's initial logs are
+/// given as such a parameter.
 bool isInParameters(const describe::Value& parameters, std::string_view value)
 {
     if (parameters.exists() && parameters.kind() == describe::ShapeKind::Text) {
@@ -38,8 +41,8 @@ bool isInParameters(const describe::Value& parameters, std::string_view value)
            });
 }
 
-/// For each key, the first answer with a value that no known client wrote. The history begins with
-/// a write for each such value.
+/// Returns, for each key, the first operation that observed a value that no known client wrote. The
+/// history represents each such value by a synthetic write at its start.
 std::map<std::string, std::size_t> answersWithoutWriter(const History& history,
                                                         const trace::RunInfo& about)
 {
@@ -65,11 +68,12 @@ std::map<std::string, std::size_t> answersWithoutWriter(const History& history,
     return first;
 }
 
-/// What a trace shows of writers besides the operations of its history.
+/// A trace's evidence of writes that are not among the operations of its history.
 struct OtherWriters
 {
     bool mayExist = false;
-    std::map<std::uint16_t, EventId> wroteAfter{}; ///< by the tag of the key; the earliest
+    /// by key tag: the earliest event that an outside write followed
+    std::map<std::uint16_t, EventId> wroteAfter{};
 
     OtherWriters(const History& history, const trace::Trace& trace, EventId last)
     {
@@ -81,7 +85,7 @@ struct OtherWriters
                 after = std::min(after, event.cause);
             }
         });
-        // A request of a kind that the history leaves out may write too.
+        // The history omits some types of requests, and those requests may also write.
         mayExist = trace::capabilitiesOf(trace.about()).othersMayWrite
             || requests > std::ranges::count_if(history.operations(), [](const Operation& each) {
                    return static_cast<bool>(each.request);
@@ -99,7 +103,8 @@ struct OtherWriters
     }
 };
 
-/// An answer from before the first missing step stays impossible.
+/// Adjusts the result for a trace with missing steps. A violation before the first missing step
+/// remains a violation, unless outside clients may write. Any other violation becomes suspect.
 void weighMissingSteps(LinearizabilityResult& result, const History& history,
                        const trace::Trace& trace, EventId last)
 {
@@ -159,7 +164,7 @@ void adjustForOutsideWrites(LinearizabilityResult& result, const History& histor
     }
     const auto& about = trace.about();
     const auto can = trace::capabilitiesOf(about);
-    // Without a scenario, nobody knows with which data the run began.
+    // Without a scenario, the run's initial data is unknown.
     if (!can.seesStart || (!can.othersMayWrite && about.scenario.empty())) {
         return;
     }
@@ -175,7 +180,8 @@ void adjustForOutsideWrites(LinearizabilityResult& result, const History& histor
         if (answer != unwritten.end()
             && (!key.culprit
                 || operations[answer->second].closed <= operations[*key.culprit].closed)) {
-            // A breach stays one where the other writers are only requests of another kind.
+            // An existing violation is kept if the only other possible writers are requests that
+            // the history omits.
             const bool stays = key.culprit && !can.othersMayWrite;
             key.status =
                 others.mayExist && !stays ? VerdictStatus::Suspect : VerdictStatus::Violated;

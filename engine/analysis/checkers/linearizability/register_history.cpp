@@ -34,7 +34,7 @@ public:
     }
 
 private:
-    std::map<std::string_view, int> m_numbers; ///< the texts belong to the history
+    std::map<std::string_view, int> m_numbers; ///< the history owns the strings
     std::vector<std::string_view> m_texts{{}};
 };
 
@@ -61,7 +61,8 @@ public:
         return search(movesUpTo(place), m_initial);
     }
 
-    /// Tries the values that were written recently.
+    /// Returns the values that the operation could legally have observed. Only recently written
+    /// values are tried.
     std::vector<Datum> possibleValuesAt(std::size_t operation) override
     {
         const auto& culprit = m_history.operations()[operation];
@@ -127,7 +128,7 @@ private:
         return moves;
     }
 
-    /// The effect of an operation on the register; nothing if it has none.
+    /// Returns the operation's effect on the register, or nullopt if it has no effect.
     std::optional<RegisterMove> moveOf(const Operation& operation)
     {
         RegisterMove move;
@@ -176,7 +177,8 @@ private:
         return std::nullopt;
     }
 
-    /// The most recently written values, each once, and absence.
+    /// Returns up to 24 distinct values, the most recently written first. If there is room, the
+    /// list also contains "no value".
     static std::vector<int> latest(std::vector<RegisterMove> moves)
     {
         constexpr std::size_t maximum = 24;

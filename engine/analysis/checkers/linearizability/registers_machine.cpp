@@ -35,7 +35,8 @@ RegistersMachine::RegistersMachine(std::vector<RegistersStep> steps,
     }
 }
 
-/// The part of a register's state that an operation can still see.
+/// Returns the fingerprint of a register. All values that no remaining operation reads share one
+/// fingerprint.
 Fingerprint RegistersMachine::visibleState(std::uint32_t reg) const
 {
     constexpr auto beyondOtherKinds = std::uint64_t{1} << 48U;
@@ -117,7 +118,7 @@ void RegistersMachine::undo()
 bool RegistersMachine::isPure(std::uint32_t operation) const
 {
     const auto& step = m_steps[operation];
-    // Reading a register of unknown value determines its value.
+    // A read of a register whose value is still unknown fixes that value, so it is not pure.
     return std::ranges::all_of(
                step.reads,
                [&](std::uint32_t fact) { return m_held[m_registerOf[fact]] != anything; })

@@ -89,7 +89,7 @@ bool RegisterSearch::legal(const RegisterMove& move, int held)
     return false;
 }
 
-/// Whether no remaining move needs this value.
+/// Returns whether no remaining move depends on this value.
 bool RegisterSearch::isNeverRead(int value) const
 {
     const auto place = static_cast<std::size_t>(value);
@@ -106,8 +106,8 @@ std::uint32_t& RegisterSearch::usedOf(std::int32_t ofClass)
     return m_used[static_cast<std::size_t>(ofClass)];
 }
 
-/// Records how many moves of a class are in the order. The count is ignored once no remaining move
-/// needs their value.
+/// Updates the fingerprint with the number of a class's moves that are in the order. That number is
+/// ignored once no remaining move needs the value that the class writes.
 void RegisterSearch::fingerprintClass(std::int32_t ofClass)
 {
     const auto place = static_cast<std::size_t>(ofClass);
@@ -144,8 +144,8 @@ bool RegisterSearch::isAvailable(std::int32_t ofClass, std::uint64_t before) con
     return used < moves.size() && m_open[moves[used]].invoked < before;
 }
 
-/// Before a write, also makes the writes whose values are never read. Their position does not
-/// matter, so the search need not branch on them.
+/// Applies the chosen move. Before a write, first applies the available writes whose values are
+/// never read. Their position does not matter, so the search need not branch on them.
 bool RegisterSearch::applyChoice(Choice choice)
 {
     const auto& move = moveOf(choice);
@@ -180,8 +180,8 @@ bool RegisterSearch::applyUnreadWrites(Choice but)
     return true;
 }
 
-/// Adds one move to the order. Returns false if that cannot lead to an order; the move must be
-/// taken back in any case.
+/// Appends one move to the order. Returns false if that cannot lead to a linearization. Even then
+/// the move may have been appended, so the caller must backtrack with undoTo().
 bool RegisterSearch::applyMove(Choice choice)
 {
     const auto& move = moveOf(choice);
@@ -235,7 +235,8 @@ void RegisterSearch::undoTo(std::size_t made)
     }
 }
 
-/// Makes all moves that can happen now and change nothing. Returns false if the limit is reached.
+/// Applies all moves that can happen now and leave the register unchanged, such as reads. Returns
+/// false if the search limit is reached.
 bool RegisterSearch::applyPureMoves()
 {
     for (auto node = m_calls.first(); CallList::isCall(node);) {
@@ -254,7 +255,8 @@ bool RegisterSearch::applyPureMoves()
     return true;
 }
 
-/// Lists the possible next moves, the most likely last, because choices are taken from the end.
+/// Pushes the moves that can come next onto the stack of choices. The most promising move is pushed
+/// last, so it is tried first.
 void RegisterSearch::collectChoices()
 {
     std::vector<std::uint32_t> candidates;
@@ -284,7 +286,8 @@ void RegisterSearch::collectChoices()
     std::ranges::sort(m_choices.begin() + begin, m_choices.end(), std::ranges::greater{}, rank);
 }
 
-/// The moves without end that lead to a value which a candidate needs, directly or through others.
+/// Adds the incomplete moves that produce a value which a candidate needs, either directly or
+/// through a chain of other incomplete moves.
 void RegisterSearch::collectOpenChoices(const RegisterMove& first,
                                         const std::vector<std::uint32_t>& candidates)
 {
@@ -296,7 +299,7 @@ void RegisterSearch::collectOpenChoices(const RegisterMove& first,
     const bool hides = m_owed == none && std::ranges::any_of(candidates, [&](std::uint32_t each) {
                            return isUnreadWrite(m_closed[each]);
                        });
-    // Writing the current value again is only useful to hide another write.
+    // Writing the current value again is only useful for overwriting a write that nobody reads.
     if (!hides) {
         seen.insert(m_held);
     }
@@ -337,7 +340,7 @@ void RegisterSearch::collectOpenChoices(const RegisterMove& first,
     }
 }
 
-/// Whether this configuration is new.
+/// Records the current configuration, and returns whether it is new.
 bool RegisterSearch::markVisited()
 {
     const auto held = static_cast<std::uint32_t>(isNeverRead(m_held) ? unseen : m_held);

@@ -21,8 +21,8 @@ bool isTextDatum(const Datum& value)
     return value && value->view().starts_with('"');
 }
 
-/// Absence is the empty text and the empty list. The elements of a list are written one after the
-/// other, so a list is a prefix of another if its text is.
+/// Converts a string or a list to plain text. A missing value becomes the empty text. List elements
+/// are concatenated, so one list is a prefix of another if the same holds for their texts.
 std::string contentOf(const Datum& value)
 {
     if (!isListDatum(value)) {
@@ -69,7 +69,8 @@ public:
 
     std::vector<Datum> possibleValuesAt(std::size_t) override { return {}; }
 
-    /// The first read may have seen the initial value.
+    /// Tries the result of the first read as the initial value, and returns it if the history is
+    /// then linearizable.
     std::vector<InitialValue> findPossibleStarts() override
     {
         const TextStep* first = nullptr;
@@ -113,8 +114,8 @@ private:
 Result<std::unique_ptr<ObjectHistory>>
 makeTextHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
 {
-    // The values that were written and read show whether it is a text or a list. A list may contain
-    // texts.
+    // Infer from the values of reads and writes whether the object is a string or a list. Appended
+    // values cannot decide this, because a list may contain strings.
     const Operation* kind = nullptr;
     for (const auto place : places) {
         const auto& operation = history.operations()[place];

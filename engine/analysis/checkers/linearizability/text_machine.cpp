@@ -53,7 +53,7 @@ void TextMachine::findTexts()
     }
 }
 
-/// The first text that is not less than that one.
+/// Returns the index of the first entry of `m_texts` that is not less than `text`.
 std::uint32_t TextMachine::textAt(std::string_view text) const
 {
     return static_cast<std::uint32_t>(std::ranges::lower_bound(m_texts, text) - m_texts.begin());
@@ -76,7 +76,7 @@ TextMachine::Prefix TextMachine::append(Prefix held, std::string_view text) cons
     }
     for (auto place = held.text; place < m_texts.size(); ++place) {
         if (place > held.text && m_shared[place] < held.length) {
-            break; // the following texts begin differently
+            break; // the remaining texts do not start with the current value
         }
         const auto rest = m_texts[place].substr(held.length);
         if (rest.starts_with(text)) {
@@ -141,8 +141,8 @@ bool TextMachine::isPure(std::uint32_t operation) const
     return m_steps[operation].kind == TextStep::Kind::Read;
 }
 
-/// The next read must see the current text with an appended part, unless a write can happen in
-/// between.
+/// Returns whether the next read can no longer succeed. Appends only extend the current text, so
+/// the read's result must start with that text, unless a write can happen before the read.
 bool TextMachine::isDeadEnd() const
 {
     const auto node = m_readsLeft.first();

@@ -4,7 +4,7 @@
 
 namespace lightcone::analysis::checkers {
 
-/// The position of the fingerprint, or the empty slot for it.
+/// Returns the slot that holds the fingerprint, or else the empty slot where it belongs.
 std::size_t VisitedSet::slotOf(const Shard& part, const Fingerprint& fingerprint)
 {
     const auto mask = part.slots.size() - 1;
@@ -15,7 +15,7 @@ std::size_t VisitedSet::slotOf(const Shard& part, const Fingerprint& fingerprint
     return place;
 }
 
-/// Returns false if that would take too much memory.
+/// Doubles the shard's capacity. Returns false if that would exceed the memory limit.
 bool VisitedSet::grow(Shard& part)
 {
     constexpr std::size_t fewest = 8;
@@ -48,7 +48,8 @@ VisitedSet::AddResult VisitedSet::add(Fingerprint fingerprint)
     if (part.slots[place] == fingerprint) {
         return AddResult::Known;
     }
-    // The set is fast up to three quarters full, and slow above fifteen sixteenths.
+    // Grow when the shard is 3/4 full. If there is no memory for that, fill it up to 15/16, beyond
+    // which lookups become slow.
     if (4 * (part.used + 1) > 3 * part.slots.size()) {
         if (grow(part)) {
             place = slotOf(part, fingerprint);

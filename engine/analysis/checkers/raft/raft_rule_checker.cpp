@@ -21,13 +21,16 @@ constexpr std::array<RuleCard, ruleCount> ruleCards{{
      "Raft §5.3, figure 2", "no node states its commit index twice between two starts"},
 }};
 
-/// Enough to find a contradiction; more would make hostile input quadratic.
+/// A few records are enough to find a contradiction. Without a limit, malicious input could cause
+/// quadratic run time.
 constexpr std::size_t maxElectionRecords = 8;
 constexpr std::size_t maxLostTerms = 64;
 
 constexpr std::string_view termIsGuessed = "the term is only inferred";
 
-/// Keeps the worst finding, and among equals the first. `doubt` is what could explain it.
+/// Records a violation of a rule. The tally keeps the most severe finding, and among equally severe
+/// findings the earliest. A non-empty `doubt` gives a possible harmless explanation, and makes the
+/// finding only suspect.
 void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t earlier,
             const std::string& how, std::string_view doubt)
 {
@@ -42,7 +45,7 @@ void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t ea
     verdict.nodes = {node};
 }
 
-/// Whether the first log is less up to date; nothing if the known parts do not decide it.
+/// Returns whether `log` is less up to date than `other`, or nullopt if too little is known.
 std::optional<bool> isOlder(const LogEnd& log, const LogEnd& other)
 {
     if (!log.term || !other.term) {
@@ -66,7 +69,7 @@ RuleTally& verdictOn(Verdicts& verdicts, Rule rule)
     return verdicts.at(static_cast<std::size_t>(rule));
 }
 
-/// Calls `visit` for each two claims, the earlier one first.
+/// Calls `visit` for each pair of election records, with the earlier record as the first argument.
 template <class Claims, class Visit>
 void eachTwoClaims(const Claims& claims, Visit visit)
 {
@@ -206,7 +209,8 @@ void RaftRuleChecker::addCommit(const NodeFact& fact, MemberState& member)
     member.commit = ReportedValue{*fact.commit, fact.position, member.life};
 }
 
-/// Returns whether it is the first that the node itself says of this vote.
+/// Records a vote. Returns whether the record is new and the voter has not itself reported this
+/// vote before.
 bool RaftRuleChecker::addVote(std::uint64_t term, const ElectionRecord& record)
 {
     auto& claims = m_votes[{record.node, term}];
@@ -220,7 +224,8 @@ bool RaftRuleChecker::addVote(std::uint64_t term, const ElectionRecord& record)
                     && other.sent >= record.sent);
         }
     }
-    // Repeats leave room for another choice.
+    // Repeated reports of one vote have a lower limit, so that a vote for another candidate still
+    // fits.
     if (!known && claims.size() < (first ? 2 * maxElectionRecords : maxElectionRecords)) {
         claims.push_back(record);
     }
@@ -235,7 +240,8 @@ void RaftRuleChecker::addVotes(const NodeFact& fact, MemberState& member)
     const bool binds = !fact.preVote && ballot.has_value();
     const bool firm = fact.ballot || fact.term;
     const auto cast = [&](std::uint64_t term, NodeId choice, bool certain, bool now) {
-        // A log that seldom states the term says nothing by two votes between two statements.
+        // If the term is only inferred, ignore a second vote since the node last logged its term.
+        // The term may have advanced in between, so the two votes prove nothing.
         const auto earlier = certain ? m_votes.end() : m_votes.find({fact.node, term});
         if (earlier != m_votes.end()
             && std::ranges::any_of(earlier->second, [&](const ElectionRecord& each) {
@@ -246,7 +252,8 @@ void RaftRuleChecker::addVotes(const NodeFact& fact, MemberState& member)
         const ElectionRecord record{fact.node,   choice,  fact.position,
                                     member.life, certain, fact.sent};
         if (addVote(term, record) && choice != fact.node) {
-            // The log may have changed since an earlier line, or since an earlier vote.
+            // The comparison of the logs is certain only if this line both casts the vote and
+            // states the voter's log. Otherwise the log may have changed in between.
             const bool stated = fact.log.term.has_value();
             m_comparisons.push_back(
                 {record, term, stated ? fact.log : member.log, now ? fact.peerLog : LogEnd{}});
@@ -342,7 +349,8 @@ void RaftRuleChecker::checkLogs(RuleTallies& verdicts) const
         const auto candidate =
             stated.term || request == m_requests.end() ? stated : request->second;
         const auto older = isOlder(candidate, own);
-        // An entry of the election's own term came after the vote.
+        // If the voter's log already has an entry of the election's term, it was observed after the
+        // vote, so it cannot be compared.
         if (!older || (!vote.isCertain && own.term >= term)) {
             continue;
         }

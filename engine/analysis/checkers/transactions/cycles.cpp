@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 6> cycleNames{"",  "G0", "G1c", "G-single
 constexpr std::array<std::string_view, 3> cycleEndings{"", processSuffix, realTimeSuffix};
 constexpr std::array cycleOrders{CycleOrder::Data, CycleOrder::Process, CycleOrder::RealTime};
 
-/// Which edges a cycle may have.
+/// A class of cycles, defined by the edges that a cycle may contain.
 struct CycleForm
 {
     CycleKind kind = CycleKind::G2;
@@ -31,16 +31,17 @@ struct CycleForm
 
     [[nodiscard]] bool misses() const { return kind >= CycleKind::Single; }
 
-    /// Whether a walk must remember that its last step was a missed write.
+    /// Returns whether the search must track if its last edge was an anti-dependency (rw).
     [[nodiscard]] bool remembers() const { return misses() && kind != CycleKind::G2; }
 
-    /// The edge that the search begins with.
+    /// Returns the type of the edge with which the search starts a cycle.
     [[nodiscard]] Dependency first() const
     {
         return kind == CycleKind::G0 ? WriteWrite : kind == CycleKind::G1c ? WriteRead : ReadWrite;
     }
 
-    /// A state of a walk is twice its node, plus one after a missed write.
+    /// Returns the search state after following `edge`, or `noNode` if this form forbids the edge.
+    /// A state is 2 * node, plus 1 if the last edge was an anti-dependency and remembers() is true.
     [[nodiscard]] std::uint32_t after(std::uint32_t state, const DependencyEdge& edge) const
     {
         const bool missed = (state & 1U) != 0;
@@ -61,15 +62,15 @@ struct CycleForm
         return edge.to * 2;
     }
 
-    /// Whether a cycle of this form says all that one of the other form would.
+    /// Returns whether reporting a cycle of this form makes a cycle of the other form redundant.
     [[nodiscard]] bool covers(CycleForm other) const
     {
         return misses() == other.misses() && kind <= other.kind && order <= other.order;
     }
 };
 
-/// Edges by the node that they leave. Of several between two nodes, the strongest stays, and
-/// that of a process, which some cycles may take instead.
+/// The graph's edges, grouped by source node. Of parallel edges, only the strongest dependency is
+/// kept. A process-order edge is kept as well, because some forms of cycles may need it instead.
 struct Adjacency
 {
     Adjacency(std::uint32_t nodes, const std::vector<DependencyEdge>& all)
@@ -112,7 +113,7 @@ struct Adjacency
     std::vector<DependencyEdge> edges;
 };
 
-/// The strongly connected component of each state (Tarjan 1972), without recursion.
+/// Returns the strongly connected component of each state (Tarjan 1972), without recursion.
 std::vector<std::uint32_t> componentsOf(const Adjacency& graph, CycleForm form)
 {
     struct Visit
@@ -131,7 +132,7 @@ std::vector<std::uint32_t> componentsOf(const Adjacency& graph, CycleForm form)
         open.push_back(state);
         path.push_back({state, graph.starts[state / 2], numbered});
     };
-    // From the end, because most edges lead forward: the path then stays short.
+    // Start at the last node. Most edges lead to later nodes, so the DFS stack then stays shallow.
     for (auto root = graph.states(); root > 0;) {
         root -= 2;
         if (number[root] == 0) {
@@ -175,8 +176,9 @@ public:
     {
     }
 
-    /// Every edge within a component lies on a cycle, so the first full search succeeds. Only
-    /// G-single can be missed, when the work is used up; the next form then finds that cycle.
+    /// Returns a cycle, or an empty list if none is found. Every edge within a component lies on a
+    /// cycle, so the first unbounded search succeeds. The exception is G-single, which can be
+    /// missed when the work budget runs out. The search for the next form then finds that cycle.
     std::vector<DependencyEdge> run()
     {
         constexpr std::size_t glance = 64;
@@ -218,7 +220,8 @@ private:
         const DependencyEdge* edge = nullptr;
     };
 
-    /// The shortest way back to where the edge begins, by looking at no more than `work` edges.
+    /// Returns the shortest cycle that starts with the edge `first`. Gives up and returns an empty
+    /// list after examining `work` edges.
     std::vector<DependencyEdge> close(const DependencyEdge& first, std::size_t work)
     {
         const auto goal = first.from * 2;
@@ -244,7 +247,8 @@ private:
                 if (next == goal) {
                     return pathTo(goal);
                 }
-                if (edge.why == Onward) { // it is no step of its own
+                // an edge from a junction adds nothing to the cycle's length
+                if (edge.why == Onward) {
                     m_queue.push_front(next);
                 } else {
                     m_queue.push_back(next);
@@ -254,8 +258,9 @@ private:
         return {};
     }
 
-    /// The steps between transactions. If the way passes one twice, the loop between is a cycle
-    /// too: it begins and ends without a missed write.
+    /// Returns the edges of the path to `goal`, with junctions removed. If the path visits a
+    /// transaction twice, only the loop between the two visits is returned. That loop is also a
+    /// valid cycle, because it begins and ends without an anti-dependency.
     [[nodiscard]] std::vector<DependencyEdge> pathTo(std::uint32_t goal) const
     {
         std::vector<const DependencyEdge*> backwards;
@@ -310,7 +315,7 @@ CycleForm formOf(const std::vector<DependencyEdge>& cycle)
                                      : CycleOrder::Data};
 }
 
-/// The models that forbid some cycle of the graph.
+/// Returns the isolation models that forbid at least one cycle of the graph.
 Isolation modelsBrokenBy(const Adjacency& graph)
 {
     const auto has = [&](CycleForm form) {
@@ -325,7 +330,8 @@ Isolation modelsBrokenBy(const Adjacency& graph)
     if (!has({CycleKind::G2, CycleOrder::RealTime})) {
         return Isolation::None;
     }
-    // The cycles of each order include those of the one before, so the kind never rises again.
+    // A cycle that exists with one order also exists with all later orders. So a kind of cycle that
+    // has been found is not searched for again.
     constexpr std::array kinds{CycleKind::G2, CycleKind::Nonadjacent, CycleKind::G1c,
                                CycleKind::G0};
     auto broken = Isolation::None;
@@ -338,14 +344,15 @@ Isolation modelsBrokenBy(const Adjacency& graph)
     return broken;
 }
 
-/// A strongly connected part of the graph, with its own numbers for the nodes.
+/// A strongly connected component of the graph. Its edges use indices into `nodes`.
 struct Component
 {
     std::vector<std::uint32_t> nodes;
     std::vector<DependencyEdge> edges;
 };
 
-/// The strongly connected parts that have a cycle of the form, which must not remember.
+/// Returns the strongly connected components that contain a cycle of the given form.
+/// `form.remembers()` must be false.
 std::map<std::uint32_t, Component> cyclicPartsOf(const Adjacency& graph, CycleForm form,
                                                  bool withProcesses)
 {
@@ -370,7 +377,7 @@ std::map<std::uint32_t, Component> cyclicPartsOf(const Adjacency& graph, CycleFo
     return parts;
 }
 
-/// The forms of the cycles that the models forbid, from the gravest.
+/// Returns the forms of cycles that the models forbid, the most severe first.
 std::vector<CycleForm> formsForbiddenBy(Isolation models)
 {
     std::vector<CycleForm> forms;
@@ -442,7 +449,8 @@ void DependencyGraph::addAntiDependencies(std::uint32_t version,
         }
         return;
     }
-    // Junction `upTo + i` leads to the writers 0 to i, and `from + i` to i and all after it.
+    // Add junction nodes to avoid a quadratic number of edges. Junction `upTo + i` leads to writers
+    // 0 to i, and junction `from + i` leads to writer i and all later writers.
     const auto count = static_cast<std::uint32_t>(writers.size());
     const auto upTo = m_nodes;
     const auto from = m_nodes + count;
@@ -470,7 +478,8 @@ void DependencyGraph::addAntiDependencies(std::uint32_t version,
 
 void DependencyGraph::addRealTime(std::span<const OperationInterval> intervals)
 {
-    std::vector<std::tuple<std::uint64_t, bool, std::uint32_t>> moments; // when, whether it ends
+    // (position, is completion, transaction)
+    std::vector<std::tuple<std::uint64_t, bool, std::uint32_t>> moments;
     for (std::uint32_t i = 0; i < m_transactions; ++i) {
         if (intervals[i].ending != history::OperationStatus::Failed) {
             moments.emplace_back(intervals[i].invoked, false, i);
@@ -480,7 +489,7 @@ void DependencyGraph::addRealTime(std::span<const OperationInterval> intervals)
         }
     }
     std::ranges::stable_sort(moments);
-    auto junction = noNode; // all that has ended leads to it
+    auto junction = noNode; // reachable from every transaction that has completed so far
     std::vector<std::uint32_t> ended;
     for (const auto& [when, ends, transaction] : moments) {
         if (ends) {
@@ -505,7 +514,7 @@ void DependencyGraph::addRealTime(std::span<const OperationInterval> intervals)
 
 void DependencyGraph::addProcessOrder(std::span<const OperationInterval> intervals)
 {
-    std::map<std::uint64_t, std::uint32_t> latest; // by process
+    std::map<std::uint64_t, std::uint32_t> latest; // each process's latest successful transaction
     for (std::uint32_t i = 0; i < m_transactions; ++i) {
         if (intervals[i].ending == history::OperationStatus::Ok) {
             const auto before =

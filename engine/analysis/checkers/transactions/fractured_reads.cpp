@@ -8,7 +8,9 @@ namespace lightcone::analysis::checkers {
 
 namespace {
 
-/// Compares what a transaction read first of each key with the transactions that it read from.
+/// Searches for fractured reads, in which a transaction sees only some writes of another
+/// transaction. Compares a reader's first read of each key with the writes of the transactions that
+/// it read from.
 class FractureSearch
 {
 public:
@@ -90,7 +92,8 @@ private:
     const IsolationAnalysis& m_analysis;
     const TransactionHistory& m_history;
     std::vector<FirstAccess> m_first; ///< by key
-    std::vector<std::uint32_t> m_comparedWith; ///< by writer: the latest reader
+    /// by writer: the last reader that it was compared with
+    std::vector<std::uint32_t> m_comparedWith;
     std::size_t m_work = 0;
 };
 

@@ -16,9 +16,9 @@ using enum Isolation;
 struct IsolationModel
 {
     Isolation model;
-    std::array<std::string_view, 3> names; ///< its name, then its aliases
-    Isolation weaker; ///< what it implies directly
-    CycleKind cycle; ///< the mildest that it forbids
+    std::array<std::string_view, 3> names; ///< the model's name, then its aliases
+    Isolation weaker; ///< the models that this model directly implies
+    CycleKind cycle; ///< the least severe kind of cycle that this model forbids
     CycleOrder order = CycleOrder::Data;
 };
 
@@ -56,7 +56,7 @@ bool overlap(Isolation one, Isolation other)
     return (static_cast<unsigned>(one) & static_cast<unsigned>(other)) != 0;
 }
 
-/// All that the models imply, apart from themselves.
+/// Returns all weaker models that `models` imply, directly or transitively.
 Isolation weakerThan(Isolation models)
 {
     auto weaker = None;

@@ -58,8 +58,9 @@ void reportCycle(IsolationAnalysis& analysis, const Cycle& cycle)
                     involved, std::move(steps));
 }
 
-/// Returns the number of dependencies through data. An order of transactions can only contradict
-/// those.
+/// Records how many dependencies each rule examined, and returns the number of data dependencies
+/// (ww, wr, rw). Process order and real-time order can form a cycle only together with data
+/// dependencies.
 std::uint64_t countDependencies(IsolationAnalysis& analysis)
 {
     using enum Dependency;
@@ -74,7 +75,8 @@ std::uint64_t countDependencies(IsolationAnalysis& analysis)
     return data;
 }
 
-/// Where a cycle was found, the search leaves out the milder ones that it would cover.
+/// Removes from `examined` the anomalies that a reported cycle may hide. After finding a cycle, the
+/// search skips the less severe forms that this cycle covers.
 void forgetHiddenCycles(AnomalyReport& findings)
 {
     const auto found = [&](std::string_view name) { return findings.counts.contains(name); };
@@ -95,7 +97,8 @@ void findHoldingModels(IsolationAnalysis& analysis)
     using enum Isolation;
     auto& findings = analysis.findings;
     findings.holding = withoutImplying(StrictSerializable, analysis.violated);
-    // A fractured read is a G-single, which the stronger models forbid.
+    // A fractured read is a G-single cycle. So if a stronger model that forbids G-single holds,
+    // there is no need to search for fractured reads.
     if (!implies(findings.holding, ReadAtomic)
         || implies(findings.holding, SnapshotIsolation | RepeatableRead)) {
         return;
@@ -202,7 +205,7 @@ AnomalyReport checkIsolation(const TransactionHistory& history, Isolation isolat
     if (depends) {
         findHoldingModels(analysis);
     }
-    // What reads show directly is simpler than any cycle of dependencies.
+    // List the anomalies without a cycle first, because they are easier to understand.
     const auto simplicity = [](const Anomaly& anomaly) {
         return std::pair(anomaly.witnesses.size(), &kindOf(transactionAnomalies(), anomaly.name));
     };

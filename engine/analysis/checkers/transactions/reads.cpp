@@ -8,7 +8,7 @@ namespace lightcone::analysis::checkers {
 
 namespace {
 
-/// Goes through the transactions that ended well, access by access.
+/// Checks each access of the committed transactions for anomalies that need no dependency graph.
 class ReadExaminer
 {
 public:
@@ -54,7 +54,8 @@ public:
         examined["internal"] = m_laterReadCount;
         examined["lost-update"] = m_updateCount;
         auto& remarks = m_analysis.findings.remarks;
-        // No model is said to hold for these, although Elle lets them pass.
+        // Elle accepts these two anomalies in registers. They are reported only as remarks, but the
+        // models that they contradict are not claimed to hold.
         if (m_unwritten.count > 0) {
             m_analysis.violated = m_analysis.violated | Isolation::ReadUncommitted;
             remarks.push_back(fmt::format(
@@ -76,13 +77,13 @@ public:
 private:
     using Access = TransactionHistory::Access;
 
-    /// What the current transaction has done with a key.
+    /// The current transaction's accesses to one key.
     struct OwnAccesses
     {
         std::uint32_t transaction = TransactionHistory::nobody;
-        const Access* read = nullptr; ///< the newest
-        const Access* firstRead = nullptr; ///< if it came before any write
-        std::vector<std::uint32_t> written{}; ///< since the newest read
+        const Access* read = nullptr; ///< the latest read
+        const Access* firstRead = nullptr; ///< the first read, if no write preceded it
+        std::vector<std::uint32_t> written{}; ///< the versions written since the latest read
         bool wrote = false;
     };
 
@@ -128,7 +129,7 @@ private:
         }
     }
 
-    /// A read that is wrong on its own.
+    /// Reports an anomaly that involves only one read.
     void reportRead(std::string_view name, const Access& read, std::string text)
     {
         if (m_analysis.countAnomaly(name)) {
@@ -237,13 +238,13 @@ private:
     bool m_lists;
     std::uint32_t m_transaction = 0;
     std::vector<OwnAccesses> m_own; ///< by key
-    std::vector<const Access*> m_seenBy; ///< by version: the newest read that had it
+    std::vector<const Access*> m_seenBy; ///< by version: the latest read that returned it
     std::vector<bool> m_writtenYet; ///< by version
     std::vector<Updater> m_updaters; ///< by version
     Occurrences m_unwritten;
     Occurrences m_early;
     std::uint64_t m_valueCount = 0;
-    std::uint64_t m_laterReadCount = 0; ///< after another access of the transaction to the key
+    std::uint64_t m_laterReadCount = 0; ///< reads of a key that the transaction had accessed before
     std::uint64_t m_updateCount = 0;
 };
 

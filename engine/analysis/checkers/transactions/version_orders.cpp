@@ -12,7 +12,7 @@ namespace {
 using Writer = DependencyGraph::Writer;
 constexpr auto noVersion = TransactionHistory::nobody;
 
-/// Items by a small number, in the order in which they were added.
+/// Items grouped by a small integer key. Each group keeps its items in insertion order.
 template <class Item>
 class GroupedItems
 {
@@ -41,18 +41,19 @@ private:
     std::vector<Item> m_items;
 };
 
-/// Who read a version, and who wrote a version that comes after it.
+/// The readers of each version, and the writers of the versions that follow it.
 struct VersionOrder
 {
     std::vector<std::pair<std::uint32_t, std::uint32_t>> readers;
     std::vector<std::pair<std::uint32_t, Writer>> successors; ///< in the order of the transactions
 
-    /// Readers of a version whose list is not the one that the order has up to there.
+    /// Reads that end in a version, but differ from the key's longest read up to that version.
     std::vector<std::pair<std::uint32_t, std::uint32_t>> strayReaders;
-    std::vector<bool> disputed; ///< by key of a list: its reads disagree
+    std::vector<bool> disputed; ///< by key, for lists: whether the reads disagree on the order
 };
 
-/// `counts` says whether a version's writer is part of the graph.
+/// Adds the ww, wr and rw edges that follow from the version order. `counts(version)` returns
+/// whether the version's writer is part of the graph.
 template <class Counts>
 void addDependencies(IsolationAnalysis& analysis, const VersionOrder& order, Counts counts)
 {
@@ -98,8 +99,9 @@ struct ListRead
     const TransactionHistory::Access* access = nullptr;
 };
 
-/// Adds the readers to the order, and reports the first read of each key that is not the beginning
-/// of the longest one. `places` has each version's first place in that, from 1.
+/// Adds the readers to the version order. For each key, reports the first read that is not a prefix
+/// of the key's longest read. `places` holds each version's first position in the longest read,
+/// starting at 1.
 void compareLists(IsolationAnalysis& analysis, const std::vector<ListRead>& longest,
                   const std::vector<std::uint32_t>& places, VersionOrder& order)
 {
@@ -160,7 +162,8 @@ void findDirtyUpdates(IsolationAnalysis& analysis, const ListRead& read)
     }
 }
 
-/// Reports where the versions that were replaced lead in a circle. Returns whether any do.
+/// Reports cycles in the version order, such as x replacing y while y replaces x. Returns whether
+/// there is such a cycle.
 bool findCyclicVersions(IsolationAnalysis& analysis, const std::vector<std::uint32_t>& replaced)
 {
     bool found = false;
@@ -203,8 +206,9 @@ bool findCyclicVersions(IsolationAnalysis& analysis, const std::vector<std::uint
 
 } // namespace
 
-// The longest read of a key orders its elements. Those that it lacks come after all of them,
-// unless the reads disagree: then they may be on another branch, and were only missed.
+// The longest read of a key defines the order of its elements. Elements that are missing from that
+// read are ordered after all elements in it. If the reads disagree, a missing element may be on a
+// divergent branch, so it gets anti-dependencies but no write-write edge.
 void orderLists(IsolationAnalysis& analysis)
 {
     const auto& history = analysis.history;
@@ -259,15 +263,17 @@ void orderLists(IsolationAnalysis& analysis)
     addDependencies(analysis, order, mayHaveHappened);
 }
 
-// Nothing comes before every value, and what a transaction read comes before what it wrote. Only
-// what other transactions can see counts: a first read before any write, and the last write.
+// The initial nil precedes every value, and the version that a transaction read precedes the
+// version that it wrote. Only a transaction's external accesses to a key count: its first read, if
+// no write preceded it, and its last write.
 void orderRegisters(IsolationAnalysis& analysis)
 {
     const auto& history = analysis.history;
     const auto& versions = history.versions();
     VersionOrder order;
     std::vector<std::uint32_t> replaced(versions.size(), noVersion);
-    std::vector<std::pair<std::uint32_t, std::uint32_t>> first( // by key: transaction, its read
+    // by key: (transaction, version read)
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> first(
         history.keys().size(), {TransactionHistory::nobody, noVersion});
     std::vector<Writer> writes;
     for (std::uint32_t i = 0; i < history.size(); ++i) {

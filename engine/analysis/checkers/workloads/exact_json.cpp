@@ -20,8 +20,8 @@ namespace {
 
 constexpr char wideMark = '\xff';
 
-/// Valid JSON with each number that is no whole number of 64 bits as a marked string. Empty if
-/// there is no such number.
+/// Rewrites valid JSON so that each number that is not a 64-bit integer becomes a string starting
+/// with `wideMark`. Returns an empty string if there is no such number.
 std::string withMarkedNumbers(std::string_view text)
 {
     std::string marked;
@@ -139,7 +139,7 @@ json::value parseExactly(std::string_view text, boost::system::error_code& error
     options.max_depth = 64;
     auto value = json::parse(text, error, {}, options);
     if (const auto marked = error ? std::string() : withMarkedNumbers(text); !marked.empty()) {
-        options.allow_invalid_utf8 = true; // only the marks, because the text was read before
+        options.allow_invalid_utf8 = true; // for the marks; the rest has been validated
         value = json::parse(marked, error, {}, options);
         restoreFractions(value);
     }

@@ -18,8 +18,8 @@ using history::OperationStatus;
 
 namespace {
 
-/// Where no read is marked as final, takes the last one, or that of each node, if nothing was
-/// added after it began. Returns whether a final read was answered.
+/// Returns whether a final read succeeded. If no read is marked as final, first marks the last read
+/// (of each node, with `ofEachNode`), provided that it began after all updates.
 bool findLastReads(std::vector<WorkloadOperation>& operations, bool ofEachNode)
 {
     if (std::ranges::none_of(operations, &WorkloadOperation::isFinalRead)) {
@@ -41,7 +41,8 @@ bool findLastReads(std::vector<WorkloadOperation>& operations, bool ofEachNode)
     });
 }
 
-/// Shows the judge the beginnings and ends in their order. What never ended comes last.
+/// Passes the invocations and completions to the checker in event order. Operations that never
+/// completed are passed to onCompleted() last.
 void showInOrder(WorkloadChecker& checker, const std::vector<WorkloadOperation>& operations)
 {
     std::vector<const WorkloadOperation*> ends;
@@ -103,7 +104,9 @@ void parseTextInPlace(json::value& value)
     }
 }
 
-/// A recorded body. What had no common type was kept as JSON text: a whole body, or a step's parts.
+/// Returns the JSON body of a recorded request or response. Values without a common type were
+/// recorded as JSON text, and are parsed here. Such a value is either the whole body or a part of a
+/// transaction's step.
 json::object recordedBody(const trace::Event& event)
 {
     auto value = event.payload ? describe::toJson(event.payload->describe()) : json::value();
@@ -124,7 +127,7 @@ json::object recordedBody(const trace::Event& event)
     return body;
 }
 
-/// Whether a recorded request has what the judges take for granted.
+/// Returns whether a recorded request has the fields that the checkers use without validation.
 bool isSoundRequest(std::string_view workload, const json::object& body)
 {
     const auto all = [&](std::string_view name, auto holds) {
@@ -147,7 +150,7 @@ bool isSoundRequest(std::string_view workload, const json::object& body)
     return type != "send" || (memberOf(body, "key").is_string() && body.contains("msg"));
 }
 
-/// The models all of whose rules the run had.
+/// Returns the isolation models whose rules are all among the run's invariants.
 Isolation isolationOfRun(const trace::RunInfo& about)
 {
     const auto had = [&](const node::InvariantCard& rule) {
@@ -301,7 +304,7 @@ Result<CheckedHistory> checkWorkloadRun(const trace::Trace& trace, const History
         if (event.kind == trace::Kind::Request) {
             open[id] = operations.size();
             auto& operation = operations.emplace_back();
-            operation.process = id.value; // until it ends
+            operation.process = id.value; // a placeholder, unique until the reply arrives
             operation.node = event.peer;
             operation.requestBody = recordedBody(event);
             operation.request = id;

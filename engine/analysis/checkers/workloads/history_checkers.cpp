@@ -12,7 +12,7 @@
 #include <set>
 #include <utility>
 
-// The judges that look at a whole history at once: transactions and Kafka.
+// The checkers that analyse a complete history at once: transactions and Kafka.
 namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
@@ -20,7 +20,7 @@ using history::OperationStatus;
 
 namespace {
 
-/// Keeps where each operation stands, and turns findings into breaches.
+/// A base class that records the events of each operation, and converts anomalies to violations.
 class HistoryChecker : public WorkloadChecker
 {
 public:
@@ -46,14 +46,15 @@ public:
 protected:
     [[nodiscard]] Isolation isolation() const { return m_isolation; }
 
-    /// Gives the operation the next place in the history.
+    /// Records the events of the history's next operation, and returns the operation's interval.
     OperationInterval enter(const WorkloadOperation& operation, OperationStatus ending)
     {
         m_events.emplace_back(operation.request, operation.reply);
         return {operation.process, ending, operation.request.value, operation.reply.value};
     }
 
-    /// A value must name its write, or no anomaly can be proved.
+    /// Marks the history as undecidable because a value was written to a key twice. An anomaly can
+    /// be proved only if each value identifies its write.
     void repeated(std::string_view key, std::string_view value)
     {
         if (m_undecided.empty()) {
@@ -112,10 +113,10 @@ private:
     std::span<const AnomalyKind> m_kinds;
     Isolation m_isolation = Isolation::StrictSerializable;
     std::vector<std::pair<EventId, EventId>> m_events;
-    std::string m_undecided; ///< as far as it is known before the history is judged
+    std::string m_undecided; ///< why the history cannot be checked, if known in advance
 };
 
-/// The steps of a request are triples [f, key, value].
+/// Checks transactions. Each step of a request is a triple [f, key, value].
 class TransactionChecker final : public HistoryChecker
 {
 public:
@@ -141,7 +142,8 @@ public:
                               return card.name == rule;
                           });
         }
-        // Several models share the rule of an order, so its card names the one that is meant.
+        // Several models share the rule for process order or real-time order, so the rule's card
+        // names the model that is checked.
         for (auto& card : cards) {
             for (const auto& [ending, order] : {std::pair(processSuffix, CycleOrder::Process),
                                                 std::pair(realTimeSuffix, CycleOrder::RealTime)}) {
@@ -188,8 +190,9 @@ public:
     }
 
 private:
-    /// Maelstrom believes the answer's steps, so their order and a read's key may differ from the
-    /// request. Writes that nobody asked for are refused.
+    /// Returns whether the response's steps are acceptable for the request. Maelstrom trusts the
+    /// steps of the response, so their order and the key of a read may differ from the request. A
+    /// write that was not requested is rejected.
     [[nodiscard]] bool answers(const json::array& steps, const json::array& asked) const
     {
         std::multiset<std::string> writes;
@@ -292,8 +295,10 @@ public:
     }
 
 private:
-    /// A poll goes on with a key if it asks for the offset after the last one that its client got.
-    /// A history file does not say what was asked: there it always does.
+    /// Adds a poll's messages to `taken`, and returns false if the response is malformed. A poll
+    /// continues a key if it asks for the offset after the last one that its client received.
+    /// History files do not record the requested offsets, so their polls always count as
+    /// continuing.
     bool takePoll(const WorkloadOperation& operation, LogOperation& taken)
     {
         const auto* keys = memberOf(operation.responseBody, "msgs").if_object();

@@ -73,13 +73,14 @@ json::value jsonOfEdn(const edn::Value* given)
     }
 }
 
-/// The name of a key of Kafka, which is a text or a number.
+/// Returns the name of a Kafka key, which is given as a string or a number.
 std::string logKeyOf(const json::value& key)
 {
     return key.is_string() && !isWideNumber(key) ? std::string(key.get_string()) : jsonText(key);
 }
 
-/// Makes each step a triple with "r" or `write`. False if that is not possible.
+/// Converts each step to a triple whose function is "r" or the value of `write`. Returns false if
+/// that is not possible.
 bool normaliseSteps(json::value& value, std::string_view write)
 {
     auto* steps = value.if_array();
@@ -96,7 +97,7 @@ bool normaliseSteps(json::value& value, std::string_view write)
            });
 }
 
-/// The only step of a send or poll, if it has at least so many parts.
+/// Returns the single step of a send or poll, or nullptr unless it has at least `parts` elements.
 const json::array* onlyStepOf(const json::value& value, std::size_t parts)
 {
     const auto* steps = value.if_array();
@@ -119,7 +120,7 @@ std::optional<json::object> kafkaRequestOf(std::string_view f, const json::value
     return f == "poll" || f == "crash" ? std::optional(json::object{{"type", f}}) : std::nullopt;
 }
 
-/// Nothing if the workload has no such operation.
+/// Converts an invocation to a request body. Returns nullopt if the workload has no such operation.
 std::optional<json::object> requestOf(std::string_view workload, std::string_view f,
                                       json::value value)
 {
@@ -156,7 +157,8 @@ std::optional<json::object> requestOf(std::string_view workload, std::string_vie
         : std::nullopt;
 }
 
-/// The judge reports what does not have the workload's form.
+/// Converts a completion's value to a response body. A malformed value is passed on, and the
+/// checker reports it.
 json::object answerOf(std::string_view workload, const json::value& type, json::value value)
 {
     json::object answer;
@@ -181,7 +183,7 @@ json::object answerOf(std::string_view workload, const json::value& type, json::
     return answer;
 }
 
-/// Makes the operations of a workload from those of a file.
+/// Converts the entries of a history file to the operations of a workload.
 class WorkloadFileBuilder
 {
 public:
@@ -248,7 +250,8 @@ private:
         }
         const auto& type = operation.requestBody.at("type");
         operation.responseBody = answerOf(m_workload, type, jsonOfEdn(entry.map.find("value")));
-        // Maelstrom records a transaction's steps as the node gave them, so they are the judge's.
+        // Maelstrom records a transaction's steps as the node returned them, so they are left to
+        // the checker to validate.
         const auto fits = type == "txn" ? Result<void>() : paired.checkCompletion(entry);
         return fits ? Result<bool>(true) : fits.error();
     }
@@ -257,16 +260,16 @@ private:
     history::JepsenPairing m_pairing;
 };
 
-/// Looks at operations until one tells the workload.
+/// Infers the workload from a history's operations.
 struct WorkloadDetector
 {
-    std::string_view detected{}; ///< for certain
+    std::string_view detected{}; ///< the workload, once it is certain
     bool adds = false;
     bool repeats = false; ///< a number was added twice
     std::set<std::string> added{};
-    bool steps = false; ///< transactions without an append so far
-    bool unnamed = false; ///< without :f
-    std::size_t accounts = 0; ///< the line of a sign of a bank
+    bool steps = false; ///< there are transactions, so far without an append
+    bool unnamed = false; ///< a transaction has no :f
+    std::size_t accounts = 0; ///< the first line that suggests the bank workload, or 0
     std::size_t seen = 0;
 
     void observe(const JepsenEntry& entry)
@@ -289,7 +292,7 @@ struct WorkloadDetector
         } else if (read && adds && value->kind != edn::Kind::Nil) {
             detected = value->kind == edn::Kind::Integer ? "pn-counter" : "g-set";
         } else if (f == "add") {
-            // A set has no reason to be given an element twice.
+            // A set workload never adds an element twice, so a repeated number suggests a counter.
             const bool again = entry.type == JepsenEntry::Type::Invoke && value != nullptr
                 && value->kind == edn::Kind::Integer && !added.insert(value->text).second;
             adds = true;
@@ -317,7 +320,7 @@ Result<std::string_view> workloadOf(describe::TextSource source, const HistoryOp
     }
     constexpr std::size_t enough = 10'000;
     WorkloadDetector signs;
-    // What is wrong with the text is left to the reader that follows.
+    // Syntax errors are ignored here. They are reported when the history is read afterwards.
     std::ignore = history::readEntries(std::move(source), [&](const JepsenEntry& entry) {
         if (!entry.isOfNemesis()) {
             signs.observe(entry);

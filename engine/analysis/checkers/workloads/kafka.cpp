@@ -22,13 +22,13 @@ struct Sighting
     const LogEntry* entry = nullptr;
 };
 
-/// All that is known about one key.
+/// Everything that the history shows about one key's log.
 struct KeyLog
 {
     struct OffsetEntry
     {
         Sighting first{};
-        std::size_t index = 0; ///< among the offsets that are known to be in use
+        std::size_t index = 0; ///< the rank among the offsets known to be in use
         bool disputed = false;
     };
 
@@ -91,19 +91,19 @@ public:
     }
 
 private:
-    /// What was put to the test.
+    /// The number of cases that each rule examined.
     struct Counts
     {
-        std::uint64_t sightings = 0; ///< after the first of their key
+        std::uint64_t sightings = 0; ///< excluding the first sighting of each key
         std::uint64_t polled = 0;
         std::uint64_t sends = 0;
-        std::uint64_t reached = 0; ///< sends up to which polls went
+        std::uint64_t reached = 0; ///< sends whose offset a poll reached or passed
         std::uint64_t betweenSends = 0;
         std::uint64_t betweenPolls = 0;
         std::uint64_t withinPolls = 0;
     };
 
-    /// Where a process stands in each key.
+    /// The last message that a process polled and sent, for each key.
     struct Positions
     {
         std::map<std::string_view, Sighting> polled;
@@ -153,7 +153,8 @@ private:
         return fmt::format("poll {} [{}]", truncatedText(key), fmt::join(offsets, " "));
     }
 
-    /// A step for each sighting; it leads from the operation of the one before.
+    /// Reports an anomaly with one step per sighting. Each step leads from the previous sighting's
+    /// operation to its own.
     template <class Text>
     void report(std::string_view name, std::string_view key, std::vector<Sighting> sightings,
                 Text text)
@@ -202,7 +203,7 @@ private:
         }
     }
 
-    /// Compares the first poll of a message with its send.
+    /// Checks a polled message against the operation that sent it.
     void examinePolled(std::string_view key, KeyLog::Message& message, Sighting poll)
     {
         const auto text = [&](std::string_view form) {
@@ -253,7 +254,7 @@ private:
         }
     }
 
-    /// Judges two messages that a client polled one after the other.
+    /// Checks that two messages which a client polled consecutively are adjacent in the log.
     void compare(std::string_view key, Sighting before, Sighting now)
     {
         const auto& places = m_logs[key].offsets;
@@ -309,7 +310,7 @@ private:
         }
     }
 
-    /// Judges an operation against the earlier ones of its process.
+    /// Checks an operation against the earlier operations of its process.
     void follow(std::size_t place)
     {
         const auto& operation = m_history[place];

@@ -26,7 +26,7 @@ bool asks(const WorkloadOperation& operation, std::string_view type)
     return memberOf(operation.requestBody, "type") == json::string_view(type.data(), type.size());
 }
 
-/// "n1, n2 and n5"
+/// Returns a list of names such as "n1, n2 and n5".
 std::string namesOf(const std::vector<NodeId>& nodes, const ProgramNames& names)
 {
     std::string text;
@@ -122,7 +122,7 @@ private:
     std::map<std::string, std::pair<EventId, NodeId>> m_ids;
 };
 
-/// Judges sets that grow until all nodes hold the same, as Jepsen's set-full does.
+/// Checks grow-only sets that must converge on all nodes, like Jepsen's set-full checker.
 class SetChecker final : public WorkloadChecker
 {
 public:
@@ -167,7 +167,7 @@ public:
         if (elements == nullptr || !(elements->is_array() || elements->is_null())) {
             reportMalformed(operation, fmt::format("a list \"{}\"", m_elements));
         } else if (elements->is_null()) {
-            read(operation, {}); // how Go writes an empty list
+            read(operation, {}); // Go encodes a nil slice as null
         } else {
             read(operation, elements->get_array());
         }
@@ -222,10 +222,10 @@ private:
     struct ElementState
     {
         EventId request{};
-        std::optional<Instant> known{}; ///< when it was first acknowledged or read
-        NodeId by{}; ///< who acknowledged it
-        EventId present{}; ///< the newest request of a read that had it
-        EventId absent{}; ///< the newest request of a read that lacked it
+        std::optional<Instant> known{}; ///< when the value was first acknowledged or read
+        NodeId by{}; ///< the node that acknowledged the value
+        EventId present{}; ///< the request of the latest read that returned the value
+        EventId absent{}; ///< the request of the latest read that lacked the value
         Instant absentAt{};
     };
 
@@ -250,7 +250,7 @@ private:
                            operation.reply, std::string(duplicateRule)};
             }
         }
-        auto next = found.begin(); // both are in order
+        auto next = found.begin(); // `found` and `m_values` are both sorted
         for (auto& [text, value] : m_values) {
             while (next != found.end() && *next < text) {
                 ++next;
@@ -265,7 +265,8 @@ private:
         }
     }
 
-    /// A value is stable if a read that had it began after all reads that lacked it.
+    /// Returns quantiles of the time that values took to become stable. A value is stable if a read
+    /// that returned it began after all reads that lacked it.
     [[nodiscard]] std::optional<StableLatencies> stableLatencies() const
     {
         std::vector<std::int64_t> latencies;
@@ -285,7 +286,7 @@ private:
     std::map<std::string, ElementState> m_values;
     std::map<NodeId, std::set<std::string>> m_last;
     std::optional<Remark> m_twice;
-    std::uint64_t m_readCount = 0; ///< of values
+    std::uint64_t m_readCount = 0; ///< the number of values that all reads returned
 };
 
 class CounterChecker final : public WorkloadChecker
@@ -454,7 +455,7 @@ private:
     static constexpr std::string_view linearizable = "linearizability";
 
     history::History m_history;
-    std::map<std::uint64_t, std::size_t> m_open; ///< by process
+    std::map<std::uint64_t, std::size_t> m_open; ///< each process's pending operation
 };
 
 template <class ConcreteChecker>

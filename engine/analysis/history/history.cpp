@@ -11,7 +11,8 @@ namespace lightcone::analysis::history {
 
 namespace {
 
-/// Whether a text without its quotes would look like another value: 7, nil, :a, [1], or none.
+/// Returns whether a string without its quotes would look like another value, such as 7, nil, :a or
+/// [1], or like no value at all.
 bool needsQuotes(const std::string& text)
 {
     if (text.empty() || text == "nothing" || text.front() == ' ' || text.back() == ' '

@@ -13,7 +13,7 @@ namespace {
 
 constexpr double endlessTime = std::numeric_limits<double>::infinity();
 
-/// The line of an invocation or of an ending.
+/// The invocation or the completion of an operation. Each is one line of the file.
 struct OperationEdge
 {
     std::uint32_t operation = 0;
@@ -36,7 +36,7 @@ std::vector<OperationEdge> edgesByLine(const History& history)
     return edges;
 }
 
-/// The greatest time so far. A missing time is never greater or less than another one.
+/// The latest timestamp so far, and its operation. A missing timestamp (NaN) is ignored.
 struct LatestTime
 {
     double time = -endlessTime;
@@ -50,7 +50,8 @@ struct LatestTime
     }
 };
 
-/// Reads the lines in order, and keeps the first disagreement of the gravest kind.
+/// Compares the line order with the timestamp order. Keeps the first disagreement of the most
+/// severe kind.
 class OrderComparison
 {
 public:
@@ -85,10 +86,11 @@ private:
     {
         LatestTime began;
         LatestTime ended;
-        LatestTime beganAndEnded; ///< the beginnings of the operations that have ended
+        LatestTime beganAndEnded; ///< the latest invocation among the completed operations
     };
 
-    /// In one of the orders, `first` ends before `second` begins.
+    /// Records a disagreement: `first` ends before `second` begins in one of the two orders, but
+    /// not in the other.
     void found(Severity gravity, const Operation& first, const Operation& second)
     {
         if (m_gravest && gravity <= m_gravest->kind) {
@@ -107,11 +109,12 @@ private:
     }
 
     std::map<std::string_view, KeyTimes> m_keys;
-    std::map<std::uint64_t, LatestTime> m_before; ///< by process: `beganAndEnded` at its invocation
+    /// by process: `beganAndEnded` at its last invocation
+    std::map<std::uint64_t, LatestTime> m_before;
     std::optional<OrderDisagreement> m_gravest;
 };
 
-/// Fills in missing times, and raises those that go back within a process.
+/// Fills in missing timestamps, and raises timestamps that decrease within a process.
 void completeTimes(const History& history, std::vector<FileTimestamps>& times)
 {
     const auto& operations = history.operations();

@@ -21,7 +21,8 @@ bool is(const describe::ShapePtr& shape)
         && shape->name == describe::shapeOf<T>()->name && describe::fingerprint(*shape) == expected;
 }
 
-/// Whether the record begins with the fields of T. A protocol may add its own, such as a session.
+/// Returns whether the record begins with the fields of T. A protocol may append its own fields,
+/// such as a session.
 template <class T>
 bool extends(const describe::ShapePtr& shape)
 {
@@ -91,7 +92,7 @@ void completeFromReply(History& history, std::size_t place, Instant at,
                        const describe::Value& reply)
 {
     const auto& result = reply.held();
-    // An answer with a list may hold several concurrent values.
+    // A response that contains a list may hold several concurrent values, so it is not checked.
     const auto isList = [](const describe::Value& each) {
         return each.kind() == describe::ShapeKind::List;
     };
@@ -110,7 +111,8 @@ void completeFromReply(History& history, std::size_t place, Instant at,
     } else if (word == "notFound" || word == "mismatch") {
         history.endMismatched(place, at, std::move(value));
     } else {
-        // Stale and expired sessions: an earlier attempt may have been executed anyway.
+        // For example, the session is stale or has expired. The outcome is unknown, because an
+        // earlier attempt may have been executed.
         history.operation(place).error = ":" + std::string(word.empty() ? "other" : word);
         history.end(place, OperationStatus::Unknown, at);
     }
@@ -176,8 +178,9 @@ void TraceHistory::handleReply(EventId id, const Event& event)
         completeFromReply(m_history, known.index, event.at, event.payload->describe());
         return;
     }
-    // The node that refused did nothing, but an earlier attempt of the same operation may have
-    // reached another node. A deposed leader of Raft also redirects what it has appended already.
+    // A refusal is a definite failure only if there was a single attempt, because an earlier
+    // attempt may have reached another node. A redirect is never definite, because a deposed Raft
+    // leader also redirects requests that it has already appended.
     const bool refused = ending == node::Answer::Refused || ending == node::Answer::Redirected;
     m_history.operation(known.index).error = refused ? ":refused" : ":timeout";
     const bool failed = ending == node::Answer::Refused && known.sent <= 1;

@@ -37,8 +37,8 @@ Reader::Reader(describe::TextSource source)
 {
 }
 
-/// Runs a parsing step. If it came close to the end of the buffered text, runs it again with more
-/// text.
+/// Runs a parsing step. If the step came close to the end of the buffer, reads more input and
+/// repeats the step.
 template <class Step>
 auto Reader::runWithRefill(Step step) -> decltype(step())
 {
@@ -55,8 +55,8 @@ auto Reader::runWithRefill(Step step) -> decltype(step())
     }
 }
 
-/// Removes the text that was read, and at least doubles the rest, so that a long value is not
-/// parsed too often.
+/// Discards the parsed text and reads more input. The unparsed text is at least doubled, so that a
+/// long value is not parsed again too often.
 Result<void> Reader::refillBuffer()
 {
     m_buffer.erase(0, m_position.at);
@@ -120,15 +120,15 @@ std::string Reader::describeNext() const
                                             : "found '" + std::string(rest.substr(0, size)) + "'";
 }
 
-/// Commas are blanks in EDN. The same is done with the colons of JSON, which only stand between a
-/// key and its value.
+/// EDN treats commas as whitespace. In JSON, colons are skipped too, because they only separate a
+/// key from its value.
 bool Reader::isSpace(char c) const
 {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == ','
         || (m_json && c == ':');
 }
 
-/// Whether the character ends a number, keyword or symbol.
+/// Returns whether the character ends a number, keyword or symbol.
 bool Reader::isDelimiter(char c) const
 {
     return isSpace(c) || std::string_view("()[]{}\";\\").find(c) != std::string_view::npos;
@@ -186,8 +186,8 @@ Result<void> Reader::openSequence()
     return {};
 }
 
-/// Whether a JSON object follows: its first key is a string, followed by a colon. A colon that
-/// begins a keyword, as in {"a" :b}, does not count.
+/// Returns whether a JSON object follows, which is recognised by a string key and a colon. A colon
+/// that begins an EDN keyword, as in {"a" :b}, does not count.
 bool Reader::startsWithJson() const
 {
     constexpr std::string_view blanks = " \t\r\n";
@@ -273,8 +273,8 @@ Result<Value> Reader::read(int depth)
     }
 }
 
-/// Values that begin with #: a set, a number without digits, a map with a namespace, a tagged
-/// value.
+/// Reads a value that begins with #: a set, a symbolic number such as ##NaN, a namespaced map, or a
+/// tagged value.
 Result<Value> Reader::readDispatch(int depth)
 {
     if (peek(1) == '{') {
@@ -313,7 +313,7 @@ Result<Value> Reader::readTagged(int depth)
     return value;
 }
 
-/// #:name{:a 1} means {:name/a 1}. Clojure prints maps like that.
+/// Reads a namespaced map, as Clojure prints it: #:name{:a 1} means {:name/a 1}.
 Result<Value> Reader::readNamespaced(int depth)
 {
     takeChar();

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-/// Texts, characters, numbers and names.
+/// The part of the EDN reader that parses strings, characters, numbers and names.
 namespace lightcone::analysis::history::edn {
 
 namespace {
@@ -65,7 +65,8 @@ bool isSymbol(std::string_view text)
     });
 }
 
-/// Clojure prints addresses like that: #object[Thing 0x1f "…"].
+/// Returns whether the text is a hexadecimal number. Clojure prints addresses in this form, as in
+/// #object[Thing 0x1f "…"].
 bool isHexadecimal(std::string_view text)
 {
     return text.size() > 2 && (text.starts_with("0x") || text.starts_with("0X"))

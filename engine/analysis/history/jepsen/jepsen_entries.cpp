@@ -104,14 +104,14 @@ Result<void> readEntries(describe::TextSource source,
     }
     return JepsenLog::hasLoggerLine(beginning)
         ? fail("this log has no operations: expected lines like '0 :invoke :read nil'")
-        : takeMaps(std::string_view(beginning), takeMap); // says what is wrong, and where
+        : takeMaps(std::string_view(beginning), takeMap); // reports the syntax error
 }
 
 void salvageEntries(std::string_view text, bool maps,
                     const std::function<bool(JepsenEntry&, std::size_t)>& take)
 {
     constexpr int maxMistakes = 100;
-    std::size_t skipped = 0; // lines before `text`
+    std::size_t skipped = 0; // the number of lines before `text`
     std::size_t lastGood = 0;
     const auto takeWhole = [&](JepsenEntry& entry) {
         if (entry.map.find("process") == nullptr) {
@@ -127,7 +127,8 @@ void salvageEntries(std::string_view text, bool maps,
         if (taken) {
             return;
         }
-        // A map that is not closed fails far below its line.
+        // An unclosed map causes an error many lines later. So for maps, skip only the line after
+        // the last good entry, instead of everything up to the error.
         const auto next = maps ? std::max(lastGood, skipped) + 1
                                : skipped + std::max<std::size_t>(taken.error().line, 1);
         for (; skipped < next && !text.empty(); ++skipped) {

@@ -16,7 +16,7 @@ bool isPairOf(const Value* value)
     return value != nullptr && isSequence(*value) && value->children.size() == 2;
 }
 
-/// Whether the operation contains nothing but its key.
+/// Returns whether an invocation of this action has no argument besides its key.
 bool onlyNamesKey(Action action)
 {
     return action == Action::Read || action == Action::Delete || action == Action::Acquire
@@ -28,7 +28,7 @@ std::string joined(std::string_view first, const Datum& second)
     return "[" + std::string(first) + " " + (second ? second->str() : "nil") + "]";
 }
 
-/// In EDN, lists and vectors with the same elements are equal.
+/// Converts all lists to vectors, because EDN treats both as equal if their elements are equal.
 Value withVectors(Value value)
 {
     value.kind = value.kind == Kind::List ? Kind::Vector : value.kind;
@@ -126,19 +126,21 @@ Datum JepsenKeys::readResult(Operation& operation, std::size_t place, const Valu
     if (!isPair(looks.completion)) {
         return datumOf(value);
     }
-    operation.found = edn::toText(value->children[0]); // until settle()
+    operation.found = edn::toText(value->children[0]); // kept here until resolveKeys()
     return datumOf(&value->children[1]);
 }
 
-/// Whether the operation's key makes no difference.
+/// Returns whether the operation's key does not matter, because the operation failed or is a read
+/// without a result.
 bool JepsenKeys::isKeyIrrelevant(const Operation& operation)
 {
     return operation.ending == OperationStatus::Failed
         || (operation.ending == OperationStatus::Unknown && operation.action == Action::Read);
 }
 
-/// A read of [key nil] shows that there are keys, and a read without a key that there are none.
-/// Without reads, the majority of the writes decides.
+/// Returns whether the history's values are [key value] pairs. A read of [key nil] shows that they
+/// are, and a read without a key shows that they are not. If there are no reads, the majority of
+/// the writes decides.
 bool JepsenKeys::haveKeys(const History& history) const
 {
     std::size_t withKey = 0;
@@ -163,7 +165,8 @@ bool JepsenKeys::haveKeys(const History& history) const
     return !asksWithout && withKey > without;
 }
 
-/// Splits the value into key and value; returns false if it names no key.
+/// Takes the operation's key from its completion if the invocation named no key. Returns false if
+/// neither names a key.
 bool JepsenKeys::takeKey(Operation& operation, ValueForms forms)
 {
     if (!isPair(forms.completion)) {
@@ -176,7 +179,7 @@ bool JepsenKeys::takeKey(Operation& operation, ValueForms forms)
     return true;
 }
 
-/// Joins key and value again if the history has no keys.
+/// Restores a pair that was split into key and value, but turned out to be a plain value.
 void JepsenKeys::join(Operation& operation, ValueForms forms)
 {
     if (isPair(forms.invocation)) {

@@ -18,11 +18,12 @@ using edn::Value;
 struct LoggedOperation
 {
     std::string_view process;
-    std::string_view type; ///< "invoke"
-    std::string_view rest; ///< function, value, error
+    std::string_view type; ///< such as "invoke"
+    std::string_view rest; ///< the function, the value and any error
 };
 
-/// A logger may have written its own fields before the process, and tabs may have become blanks.
+/// Returns the operation in a log line, if there is one. The logger may have put its own fields
+/// before the process, and tabs may have been replaced by spaces.
 std::optional<LoggedOperation> operationIn(std::string_view line)
 {
     constexpr std::string_view blanks = " \t";
@@ -59,7 +60,7 @@ JepsenLog::JepsenLog(describe::TextSource source)
 bool JepsenLog::mayBeginWith(std::string_view text)
 {
     const bool binary = text.find('\0') != std::string_view::npos;
-    std::optional<char> first; // of what is no comment and opens no sequence
+    std::optional<char> first; // the first character outside comments, except '[' and '('
     while (!text.empty()) {
         const auto line = text.substr(0, text.find('\n'));
         if (operationIn(line)) {
@@ -139,7 +140,8 @@ Result<std::optional<Value>> JepsenLog::next()
         add("type", {Kind::Keyword, std::string(logged->type)});
         edn::Reader fields(logged->rest);
         for (const auto* key : {"f", "value"}) {
-            // What is not EDN, such as the text of an exception, is left out, but not an answer.
+            // A field that is not valid EDN, such as an exception's text, is dropped. It is an
+            // error only if the field is the result of a successful read or transaction.
             auto field = fields.next();
             if (!field && logged->type == "ok" && !nemesis && map.find("f") != nullptr
                 && tellsValues(actionOf(map.find("f")->text))) {

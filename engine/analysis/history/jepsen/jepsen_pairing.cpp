@@ -22,7 +22,7 @@ bool sameDatum(const Value& one, const Value& other)
 
 bool onlyAcknowledges(const Value& answer)
 {
-    const auto* type = answer.find("type"); // of a reply in Maelstrom's protocol
+    const auto* type = answer.find("type"); // replies in Maelstrom's protocol have a type
     return answer.kind == Kind::Nil || (answer.kind == Kind::Boolean && answer.text == "true")
         || answer.text == "ok" || answer.text == "OK"
         || (type != nullptr && type->text.ends_with("_ok"));
@@ -41,7 +41,7 @@ bool isReadStep(const Value& step)
 bool stepFits(const Value& asked, const Value& answered)
 {
     if (!isStep(asked) || !isStep(answered)) {
-        return !isStep(asked); // the model refuses such a question
+        return !isStep(asked); // the model rejects a malformed invocation later
     }
     const auto& one = asked.children;
     const auto& other = answered.children;
@@ -49,7 +49,8 @@ bool stepFits(const Value& asked, const Value& answered)
         && (isReadStep(asked) || sameDatum(one[2], other[2]));
 }
 
-/// For values without their keys.
+/// Returns whether a completion's value matches the invocation's value. Both are given without
+/// keys.
 bool valueFits(Action action, const Value& asked, const Value& answered)
 {
     switch (action) {
@@ -59,7 +60,7 @@ bool valueFits(Action action, const Value& asked, const Value& answered)
         }
         return !isSequence(asked)
             || std::ranges::equal(asked.children, answered.children, stepFits);
-    case Action::Append: // some stores answer with all that the key holds
+    case Action::Append: // some stores respond with the key's whole value
         return answered.kind == Kind::Text || isSequence(answered) || onlyAcknowledges(answered)
             || sameDatum(asked, answered);
     case Action::Write:
@@ -77,8 +78,9 @@ std::string excerptOf(const Value& value)
     return std::string(part) + (part.size() < text.size() ? " …" : "");
 }
 
-/// `[[:send key message]]` is answered by `[[:send key [offset message]]]`. The workload's judge
-/// reports an answer of another form.
+/// Returns whether a Kafka send's completion matches its invocation: `[[:send key message]]`
+/// completes as `[[:send key [offset message]]]`. A completion of another form is accepted here,
+/// and the workload's checker reports it.
 bool sendFits(const Value& asked, const Value& answered)
 {
     const auto hasStep = [](const Value& value) {
@@ -93,12 +95,14 @@ bool sendFits(const Value& asked, const Value& answered)
         && (other[2].children.size() != 2 || sameDatum(one[2], other[2].children[1]));
 }
 
-/// For values that may have keys.
+/// Returns whether a completion's value matches the invocation's value. Either may be a [key value]
+/// pair.
 bool answerFits(std::string_view f, const Value& asked, const Value& answered, bool keyApart)
 {
     const auto action = f == "add" || f == "broadcast" ? Action::Write : actionOf(f);
     if (action == Action::Other || action == Action::Read) {
-        // Only the whole history shows whether the pair of a read has a key.
+        // A read is not checked here. Only the whole history shows whether its result is a [key
+        // value] pair or a plain value.
         return f != "send" || sendFits(asked, answered);
     }
     const bool askedPair = !keyApart && JepsenKeys::mayHaveKey(action, asked);

@@ -21,7 +21,7 @@ std::optional<std::int64_t> integer(const Value* value)
     return isInteger ? trace::parsedNumber<std::int64_t>(value->text) : std::nullopt;
 }
 
-/// NaN for what is no number.
+/// Returns the value as a timestamp, or NaN if it is not a number.
 double timeOf(const Value* value)
 {
     auto time = FileTimestamps().began;
@@ -31,7 +31,7 @@ double timeOf(const Value* value)
     return time;
 }
 
-/// A keyword, or a text, as JSON has it.
+/// Returns whether the value is a keyword, a symbol or a string. JSON uses strings for keywords.
 bool isWord(const Value* value)
 {
     return value != nullptr
@@ -39,7 +39,7 @@ bool isWord(const Value* value)
             || value->kind == Kind::Symbol);
 }
 
-/// Makes the operations of a History from those of a file.
+/// Converts the entries of a file to the operations of a History.
 class HistoryBuilder
 {
 public:
@@ -83,8 +83,8 @@ private:
         return Instant(Duration(integer(entry.map.find("time")).value_or(0)));
     }
 
-    /// The process' number. Nothing for the nemesis, and for a process whose name is a keyword and
-    /// that never began an operation.
+    /// Returns the number of the entry's client process. Returns nullopt for the nemesis, and for a
+    /// process that is named by a keyword and has not invoked any operation.
     Result<std::optional<std::uint64_t>> clientOf(const JepsenEntry& entry)
     {
         using Client = std::optional<std::uint64_t>;
@@ -162,7 +162,7 @@ private:
         return true;
     }
 
-    /// Numbers for named processes: larger than any number in a history.
+    /// The first number for named processes. It is larger than any process number in a history.
     static constexpr std::uint64_t firstNamed = std::uint64_t{1} << 63U;
 
     JepsenKeys m_keys;

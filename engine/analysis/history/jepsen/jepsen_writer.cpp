@@ -9,7 +9,7 @@ namespace lightcone::analysis::history {
 
 namespace {
 
-/// Writes one map in each line.
+/// Writes operations as EDN maps, one per line.
 class JepsenWriter
 {
 public:
@@ -54,14 +54,15 @@ private:
         m_out << ", :value ";
     }
 
-    /// The name that other checkers know.
+    /// Returns the operation's standard :f name, which other checkers understand.
     [[nodiscard]] static std::string functionOf(const Operation& operation)
     {
         const auto known = std::ranges::find(actionNames, operation.action, &ActionName::action);
         return known == actionNames.end() ? operation.name.str() : std::string(known->name);
     }
 
-    /// [key [[:r x nil]]] could also be a transaction with two steps.
+    /// Returns whether the key is written as a separate :key field. Transactions need that, because
+    /// [key [[:r x nil]]] could also be read as a transaction with two steps.
     [[nodiscard]] bool hasOwnKey(const Operation& operation) const
     {
         return m_history.keyed() && operation.action == Action::Transaction

@@ -11,7 +11,8 @@ bool isOfStates(Measure measure)
     return measure == Measure::Standing || measure == Measure::Highest;
 }
 
-/// With a zero for each failure that only the other run has.
+/// Returns a run's measurements for a comparison. A type of failure that occurs only in the other
+/// run is listed with a count of zero.
 std::vector<Measurement> readingsBeside(RunTotals totals, const RunTotals& other)
 {
     for (const auto& failure : other.failures) {
@@ -42,8 +43,8 @@ std::vector<ComparedRow> compareTotals(const RunTotals& left, const RunTotals& r
         auto other = found == others.end() ? std::nullopt : found->value;
         rows.push_back({std::move(reading), other});
     }
-    // Measures that only the right run has: message types follow those of the left run, lists go to
-    // the end.
+    // Add the measures that only the right run has. Its message types go after those of the left
+    // run, and its state metrics go to the end.
     for (const auto& other : others) {
         const auto known = [&](const ComparedRow& row) { return same(other)(row.left); };
         if (std::ranges::any_of(rows, known)) {

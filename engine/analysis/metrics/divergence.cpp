@@ -11,7 +11,7 @@ namespace lightcone::analysis::metrics {
 
 namespace {
 
-/// The events of one run that are compared.
+/// The requests, leaders and failed checks of one run, which are compared with those of another.
 struct RunOutcomes
 {
     RunOutcomes(const trace::Trace& whole, ExpectationMode checked)
@@ -59,7 +59,7 @@ struct RunOutcomes
         return bytes;
     }
 
-    /// How long the call took, or has taken at the end of the run.
+    /// Returns the request's duration. A pending request counts up to the end of the run.
     [[nodiscard]] Duration waited(const requests::Request& call) const
     {
         return trace[call.end ? call.end : last].at - trace[call.begin].at;
@@ -121,7 +121,9 @@ private:
             return;
         }
         if (!left.end || !right.end) {
-            // A run that ends a moment before an answer is no difference.
+            // A run may simply end just before a response. So a pending request counts as a
+            // divergence only if it has waited more than ten times as long as the request took in
+            // the other run.
             constexpr int timeout = 10;
             if ((left.end && m_right.waited(right) / timeout > m_left.waited(left))
                 || (right.end && m_left.waited(left) / timeout > m_right.waited(right))) {

@@ -172,7 +172,8 @@ bool GaugeSampler::read(const TimeBuckets& cut, EventId last, const std::functio
     return true;
 }
 
-/// A node whose role never has such a log, such as a monitor, is not behind.
+/// Returns the roles in which the gauge was ever positive. A node of any other role, such as a
+/// monitor without a log, is not shown as lagging.
 std::set<std::string> GaugeSampler::rolesWithProgress(std::size_t gauge) const
 {
     const auto& members = m_trace->about().members;

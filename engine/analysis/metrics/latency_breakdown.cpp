@@ -19,7 +19,7 @@ bool isAfterLoss(const PathSegment& segment)
            });
 }
 
-/// Says to which part each leg of one path belongs.
+/// Assigns each segment of a critical path to a part of the latency breakdown.
 struct SegmentClassifier
 {
     const trace::Trace& trace;
@@ -29,7 +29,9 @@ struct SegmentClassifier
     [[nodiscard]] std::vector<LatencyPart> parts() const
     {
         std::vector<LatencyPart> all(path.segments.size());
-        bool hasFailed = false; // a try of the receiving node, back to where it left that node
+        // True within a failed attempt of the node that received the request. Walking backwards,
+        // that is from the node's Retry segment to its previous segment.
+        bool hasFailed = false;
         for (auto i = all.size(); i-- > 0;) {
             const auto& segment = path.segments[i];
             const auto part = partOf(i);
@@ -79,7 +81,8 @@ struct SegmentClassifier
         }
     }
 
-    /// Whether a timer of the receiving node sends the next message of the path.
+    /// Returns whether the path's next message is sent by a timer of the node that received the
+    /// request.
     [[nodiscard]] bool endsInTimeOut(std::size_t place) const
     {
         const auto later = std::span(path.segments).subspan(place);
@@ -90,7 +93,8 @@ struct SegmentClassifier
         return step && trace[step].kind == trace::Kind::Timer;
     }
 
-    /// The node has not said what it waited for. Its first messages tell whether it asked others.
+    /// Classifies a wait that the protocol has not annotated. The first messages during the wait
+    /// show whether the node was waiting for other nodes.
     [[nodiscard]] LatencyPart partOfUnmarked(std::size_t place) const
     {
         constexpr std::uint64_t near = 256;

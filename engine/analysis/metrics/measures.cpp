@@ -34,7 +34,7 @@ Figure perAnswer(const RunTotals& totals)
     return ratioOf(totals.*Member, totals.done);
 }
 
-/// Of the answered requests.
+/// Returns a latency quantile of the completed requests.
 template <int PerMille>
 Figure latencyAt(const RunTotals& totals)
 {

@@ -43,7 +43,7 @@ std::string requestName(const trace::RunInfo& about, std::uint16_t kind)
     return describe::enumeratorName(shape->fields[kind].name);
 }
 
-/// Follows the causes from the answer back to the request, and counts the messages.
+/// Returns the number of messages on the causal chain from the request to its response.
 std::uint32_t hopsBetween(const trace::Trace& trace, EventId request, EventId answer)
 {
     std::uint32_t hops = 0;
@@ -91,7 +91,8 @@ double MetricsCollector::roundTrips() const
     return m_responses > 0 ? static_cast<double>(m_hops) / 2 / static_cast<double>(m_responses) : 0;
 }
 
-/// One mark for everything that an act causes.
+/// Adds a marker for a fault, repair or violation. All events that one Act event causes share a
+/// single marker.
 void MetricsCollector::addMarker(EventId id, const Event& event)
 {
     const auto* act = event.cause ? &(*m_trace)[event.cause] : nullptr;
@@ -202,7 +203,7 @@ RunTotals requestTotalsOf(const requests::RequestModel& model, EventId after, In
     totals.submitted = totals.ended() + totals.open;
     for (const auto& outage : model.outages(std::max(to, end))) {
         const TimeWindow part{std::max(outage.from, from), std::min(outage.to, to)};
-        // In a log without times, an outage has no length.
+        // Keep outages of zero length, which occur in logs without timestamps.
         if (part.from < part.to || part == TimeWindow{outage.from, outage.to}) {
             totals.outages.push_back(part);
             totals.outageTime += part.to - part.from;

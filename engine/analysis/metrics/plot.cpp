@@ -13,7 +13,7 @@ namespace {
 
 constexpr double nothing = std::numeric_limits<double>::quiet_NaN();
 
-/// How many message types have their own line.
+/// The maximum number of message types that get their own line in a chart.
 constexpr std::size_t maxPlottedKinds = 8;
 
 std::int64_t countOf(Instant at)
@@ -21,7 +21,7 @@ std::int64_t countOf(Instant at)
     return at.time_since_epoch().count();
 }
 
-/// The bucket of a time; nothing outside of the cut.
+/// Returns the bucket that contains the time, or nullopt if the time is outside all buckets.
 std::optional<std::size_t> bucketOf(const TimeBuckets& cut, Instant at)
 {
     const auto bucket = (countOf(at) >> cut.log2Width) - cut.first;
@@ -35,8 +35,8 @@ TimeWindow windowOf(const TimeBuckets& cut)
     return {cut.begin(0), cut.begin(cut.count)};
 }
 
-/// The part of each bucket that the run has covered so far, in seconds. Less than a quarter of a
-/// bucket counts as nothing.
+/// Returns how many seconds of each bucket the run has covered so far. A bucket that is less than a
+/// quarter covered gets zero.
 std::vector<double> secondsOf(const MetricsCollector& meter, const TimeBuckets& cut)
 {
     const auto begin = meter.size() ? (*meter.trace())[EventId(1)].at : Instant{};
@@ -59,7 +59,7 @@ std::vector<double> perSecond(std::vector<double> counts, const std::vector<doub
     return counts;
 }
 
-/// Combines narrow buckets to wide ones.
+/// Sums the traffic counter's narrow buckets into the wider buckets of `cut`.
 std::vector<double> gathered(const BucketCounts& counts, const TrafficCounter& traffic,
                              const TimeBuckets& cut)
 {
@@ -77,8 +77,8 @@ std::vector<double> gathered(const BucketCounts& counts, const TrafficCounter& t
     return sums;
 }
 
-/// Traffic with buckets that are narrow enough for the cut: the run's own or, if these are too
-/// wide, computed from the window's events.
+/// Provides traffic counts whose buckets are no wider than those of `cut`. Uses the run's counts if
+/// they are fine enough, and otherwise recounts the events in the time window.
 class FineTraffic
 {
 public:
@@ -249,7 +249,7 @@ std::vector<PlotSeries> byKind(const MetricsCollector& meter, const TimeBuckets&
     return result;
 }
 
-/// Each member's counts, including members without any.
+/// Returns one series per member. A member without any activity gets a series of zeros.
 template <class Sum>
 std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets& cut, Sum sum)
 {
@@ -345,7 +345,7 @@ Histogram latencyIn(const MetricsCollector& meter, const TimeWindow& window)
 
 std::vector<NodeWorkShare> workSharesIn(const MetricsCollector& meter, const TimeWindow& window)
 {
-    // Finer than a bar can show, but as cheap as a chart.
+    // 1024 buckets are more precise than a bar can show, and cost no more than a chart.
     const auto cut = TimeBuckets::covering(window, 1024);
     const FineTraffic narrow(meter, cut);
     const auto& traffic = narrow.get();

@@ -16,7 +16,8 @@ void RequestTable::readEvents(EventId last, Instant now)
     if (!last || last < size()) {
         return;
     }
-    // Later events add to the evidence, so each request is summed up at its end.
+    // Compute each breakdown when its request ends, because later events would add evidence and
+    // could change the result.
     trace::forEach(m_analysis.trace(), EventId(size().value + 1), last,
                    [this](EventId id, const trace::Event& event) {
                        if (const auto* request = m_analysis.observe(id, event)) {
@@ -47,7 +48,7 @@ std::vector<RequestRow> RequestTable::rows()
     for (const auto& request : m_analysis.requests().all()) {
         if (request.begin && request.isOpen()
             && !m_analysis.requests().running().contains(
-                request.number)) { // its client has vanished
+                request.number)) { // the request's client has vanished
             rows.push_back({request, request.latency(m_now), {.lost = request.latency(m_now)}, {}});
         } else if (request.begin) {
             rows.push_back(

@@ -26,7 +26,8 @@ std::vector<Gauge> listsOf(const describe::ShapePtr& state)
     return gauges;
 }
 
-/// All events, or a limited number of them at regular distances, always with the last one.
+/// Returns the events at which to sample the state. If there are more than `maxMoments` events, the
+/// samples are evenly spaced. The last event is always included.
 std::vector<EventId> momentsBetween(EventId first, EventId last)
 {
     const auto events = last.value - first.value;
@@ -48,11 +49,11 @@ std::vector<Gauge> levelsOf(const describe::ShapePtr& state)
     return gauges;
 }
 
-/// A number in the states, with the top-level field that contains it.
+/// A gauge in a node's state, with its path split after the top-level field.
 struct StateGauge
 {
-    std::string field; ///< "watch"
-    Gauge gauge; ///< the rest of the path: "lagTime"
+    std::string field; ///< the top-level field, such as "watch"
+    Gauge gauge; ///< has the rest of the path, such as "lagTime"
 };
 
 StateGauge foundIn(Gauge gauge)
@@ -63,7 +64,7 @@ StateGauge foundIn(Gauge gauge)
     return found;
 }
 
-/// Follows the members' gauges from moment to moment, and reads only those that changed.
+/// Tracks the members' gauges from sample to sample. Reads only the members whose state changed.
 class GaugeTracker
 {
 public:
@@ -106,11 +107,11 @@ private:
     struct TrackedList
     {
         StateGauge found;
-        std::uint64_t elements = 0; ///< of all members
+        std::uint64_t elements = 0; ///< the sum over all members
         std::map<NodeId, std::uint64_t> byMember{};
     };
 
-    /// NaN if the member has no value.
+    /// Returns the gauge's value for the member, or NaN if it has no value.
     double valueOf(const StateGauge& found, NodeId member, const trace::MemberFields& members)
     {
         auto field = m_fields.find(found.field);
@@ -122,7 +123,7 @@ private:
 
     std::vector<TrackedList> m_lists;
     std::vector<StateGauge> m_levels;
-    std::map<std::string, describe::Value> m_fields; ///< of the current member
+    std::map<std::string, describe::Value> m_fields; ///< caches the current member's fields
     Instant m_since{};
 };
 

@@ -32,7 +32,7 @@ TrafficCounter::TrafficCounter(Instant origin, unsigned k)
 {
 }
 
-/// Finds the bucket of that time; returns false if it lies before all buckets.
+/// Selects the bucket that contains the time. Returns false if the time precedes all buckets.
 bool TrafficCounter::selectBucket(Instant at)
 {
     auto bucket = (at.time_since_epoch().count() >> m_log2Width) - m_first;
@@ -46,7 +46,8 @@ bool TrafficCounter::selectBucket(Instant at)
 
 void TrafficCounter::widen()
 {
-    // A first bucket with an odd number is the second half of its wider bucket.
+    // If the first bucket has an odd number, it becomes the second half of a wider bucket, so an
+    // empty first half is inserted.
     const bool odd = (m_first & 1) != 0;
     const auto each = [&](BucketCounts& counts) {
         if (odd) {
@@ -163,7 +164,7 @@ NodeWork& TrafficCounter::workOf(NodeId node)
 
 std::uint64_t TrafficCounter::sizeOf(const node::PayloadPtr& payload)
 {
-    // The slot depends on an address, but the result never does.
+    // The payload's address only selects the cache slot, so the result is deterministic.
     auto& known = m_sizes[(reinterpret_cast<std::uintptr_t>(payload.get()) >> 4) % m_sizes.size()];
     if (known.payload != payload) {
         m_bytes.clear();

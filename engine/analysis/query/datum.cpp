@@ -22,7 +22,7 @@ bool isText(const Datum& datum)
     return datum.stored.exists() && datum.stored.kind() == ShapeKind::Text;
 }
 
-/// As people write it: "5", not "5.0" or "1e6".
+/// Formats a number without an exponent or trailing zeros: "5", not "5.0" or "5e0".
 std::string numberText(const Datum& datum)
 {
     constexpr double longest = 9e18;
@@ -35,7 +35,7 @@ std::string numberText(const Datum& datum)
     return {digits.data(), end};
 }
 
-/// The text of a value. Composed texts are stored in `room`.
+/// Returns the text of a value. If the text must be built, it is stored in `room`.
 std::string_view textOf(const Datum& datum, const describe::NodeNames& names, std::string& room)
 {
     switch (datum.kind) {
@@ -81,7 +81,8 @@ bool containsText(std::string_view whole, std::string_view part)
         || part.empty();
 }
 
-/// The only map of a record, as in "store.x"; otherwise the value itself.
+/// Returns the record's only map, so that "store.x" can look up x in that map. Returns any other
+/// value unchanged.
 const Value& contentsOf(const Value& value)
 {
     const auto contents =
@@ -89,8 +90,8 @@ const Value& contentsOf(const Value& value)
     return contents && *contents < value.children().size() ? value.children()[*contents] : value;
 }
 
-/// Whether elements of that shape match only by equality, never as a substring: node n1 is not in
-/// {n10}.
+/// Returns whether elements of this shape match only by equality, never as a substring. For
+/// example, the set {n10} does not contain node n1.
 bool isWhole(const describe::ShapePtr& element)
 {
     if (!element) {
@@ -159,7 +160,7 @@ Datum datumOf(const Value& given)
     const auto& held = value.held();
     if (value.kind() == ShapeKind::Variant && held.kind() != ShapeKind::Record
         && held.kind() != ShapeKind::Variant) {
-        return datumOf(held); // a number or a text
+        return datumOf(held); // the variant holds a plain value, such as a number or a string
     }
     switch (value.kind()) {
     case ShapeKind::Bool:
@@ -263,7 +264,7 @@ std::string displayText(const Datum& datum, const describe::NodeNames& names)
         return "missing";
     }
     std::string room;
-    // A stored number stands without quotes, as in a query.
+    // A string that holds a number is shown without quotes, as a query would write it.
     const auto text = isText(datum) && !decimalOf(wordOf(datum))
         ? describe::toText(datum.stored, names)
         : std::string(textOf(datum, names, room));
@@ -277,7 +278,7 @@ Datum sizeOf(const Datum& datum)
         return numberDatum(static_cast<double>(number), Unit::Number);
     };
     if (datum.kind == DatumKind::Word) {
-        // Continuation bytes do not begin a character.
+        // Count UTF-8 characters by skipping continuation bytes.
         const auto text = wordOf(datum);
         return count(static_cast<std::size_t>(std::ranges::count_if(
             text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; })));

@@ -15,7 +15,7 @@ namespace lightcone::analysis::query {
 
 namespace {
 
-/// The operator that needs the number, as it is written.
+/// Returns how a numeric operator is written in a query.
 std::string_view symbolOf(Operator operation)
 {
     switch (operation) {
@@ -40,7 +40,7 @@ std::string_view symbolOf(Operator operation)
     }
 }
 
-/// "n1.store.x", or "msg.value of event 12".
+/// Describes where a value came from, such as "n1.store.x" or "msg.value of event 12".
 std::string whereIs(const Expression& expression, const EvaluationTarget& place)
 {
     switch (expression.operation) {
@@ -70,7 +70,7 @@ void complain(Operator wantedFor, const Expression& expression, const Datum& fou
              0, expression.column);
 }
 
-/// Whether some values of these types are numbers without parsing.
+/// Returns whether the types include a number or a time, which need no parsing.
 bool hasNumbers(TypeMask given)
 {
     return (given & (types::number | types::time)) != 0;
@@ -82,7 +82,7 @@ struct NumericValue
     Datum::Unit unit = Datum::Unit::Plain;
 };
 
-/// A value as a number. A stored text that is a decimal number counts as one.
+/// Converts a value to a number. A string that holds a decimal number is parsed.
 std::optional<NumericValue> numericValueOf(Operator wantedFor, const Expression& expression,
                                            const Datum& datum, const EvaluationTarget& place)
 {
@@ -95,16 +95,15 @@ std::optional<NumericValue> numericValueOf(Operator wantedFor, const Expression&
     if (const auto number = decimalOf(wordOf(datum))) {
         return NumericValue{*number, Datum::Unit::Number};
     }
-    // If the field is a number in other message types, the query refers to those. This message then
-    // has no value.
+    // If the field is a number in other message types, the query is taken to refer to those types.
+    // A string in this message is then treated as a missing value, not as an error.
     if (!hasNumbers(expression.types)) {
         complain(wantedFor, expression, datum, place);
     }
     return std::nullopt;
 }
 
-/// Calls function(left, right, unit) with both sides of an operator as compatible numbers, if both
-/// exist.
+/// Calls function(left, right, unit) if both operands are numbers with compatible units.
 template <class Function>
 void withFigures(const Expression& expression, const EvaluationTarget& place,
                  const Function& function)
@@ -196,7 +195,7 @@ Datum nodeField(const Expression& expression, const EvaluationTarget& place)
     return inner != nullptr ? datumOf(*inner) : Datum{};
 }
 
-/// The number of nodes for which a condition is true.
+/// Returns the number of nodes for which the condition is true.
 std::size_t countNodes(const Expression& condition, EvaluationTarget at)
 {
     std::size_t count = 0;
@@ -207,7 +206,7 @@ std::size_t countNodes(const Expression& condition, EvaluationTarget at)
     return count;
 }
 
-/// max, min or sum over the nodes that have a number there.
+/// Computes max, min or sum over the nodes at which the argument is a number.
 Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
 {
     const auto& argument = expression.children.front();
@@ -250,8 +249,8 @@ Datum aggregated(const Expression& expression, const EvaluationTarget& place)
     }
 }
 
-/// An aggregate has the same value at every node. One inside another is computed once, so that
-/// nesting does not multiply the cost.
+/// Evaluates an aggregate such as count(). Its value is the same at every node, so a nested
+/// aggregate is computed once and cached. Nesting therefore does not multiply the cost.
 Datum overNodes(const Expression& expression, EvaluationTarget place)
 {
     if (place.inner == nullptr) {
@@ -343,7 +342,7 @@ bool takesNumbers(Operator operation)
     }
 }
 
-/// Whether an operator needs a number from a value that may be any text.
+/// Returns whether the expression applies a numeric operator to a string, which may fail to parse.
 bool readsNumbers(const Expression& expression)
 {
     const bool takes = takesNumbers(expression.operation);
@@ -519,7 +518,7 @@ EventFilter::EventFilter(Query query, trace::TracePtr trace)
     , m_trace(std::move(trace))
     , m_sought(m_query.m_precededByCount)
     , m_before(m_query.m_precededByCount, false)
-    , m_after(m_query.m_precededByCount, {false}) // of no event
+    , m_after(m_query.m_precededByCount, {false}) // index 0 stands for "no event"
 {
     if (m_query.m_precededByCount != 0) {
         collectPasts(*m_query.m_root, m_sought);
@@ -538,7 +537,8 @@ EvaluationTarget EventFilter::targetAt(EventId id, const ClusterView* cluster)
             .recent = &m_recent};
 }
 
-/// The past of an event: its cause, the previous event on its lane, and everything before them.
+/// Updates, for each sought condition, whether it held in the event's causal past. The causal past
+/// consists of the event's cause, the previous event on its node, and their causal pasts.
 void EventFilter::updateCausalPast(EventId id, const ClusterView* cluster)
 {
     const auto& event = (*m_trace)[id];

@@ -60,7 +60,7 @@ Datum detailOf(const std::string_view name, const trace::Event& event)
     return kind == Kind::Reply ? enumeratorDatum<node::Answer>(event.detail) : Datum{};
 }
 
-/// How long an operation or a message took, at its end.
+/// Returns the duration of the request or message that this event ends.
 Datum durationOf(std::string_view name, const trace::Trace& trace, const trace::Event& event)
 {
     using trace::Kind;
@@ -179,7 +179,8 @@ Datum messageField(const trace::Event& event, std::string_view path)
     }
     const auto value = event.payload->describe();
     const auto* field = value.findPath(path);
-    // An enumerator's name is stored in its shape, which the payload keeps.
+    // The datum may outlive `value`: an enumerator's name points into the shape, which the payload
+    // keeps alive.
     return field != nullptr ? datumOf(*field) : Datum{};
 }
 

@@ -5,7 +5,8 @@
 #include <fmt/ranges.h>
 #include <span>
 
-/// Why a query holds or does not: the parts that decide it, and the values that they read.
+/// This file explains a query's result by listing the subexpressions that decide it and the values
+/// that they read.
 namespace lightcone::analysis::query {
 namespace {
 
@@ -20,7 +21,7 @@ std::string_view sourceOf(const Expression& expression, std::string_view query)
     return text.substr(0, text.find_last_not_of(" \t\n") + 1);
 }
 
-/// The first texts, and a sign that there are more.
+/// Joins the first `maximum` texts, and appends "…" if there are more.
 std::string listed(std::vector<std::string> texts, std::size_t maximum, std::string_view between)
 {
     if (texts.size() > maximum) {
@@ -30,7 +31,8 @@ std::string listed(std::vector<std::string> texts, std::size_t maximum, std::str
     return fmt::format("{}", fmt::join(texts, between));
 }
 
-/// Adds the parts that give a condition its truth: the false ones of a false "and", and so on.
+/// Adds the subexpressions that decide a condition's value, such as the false operands of a false
+/// "and".
 void addDecisive(const Expression& condition, const EvaluationTarget& place, Parts& parts)
 {
     if (condition.operation == Operator::Not) {
@@ -47,7 +49,7 @@ void addDecisive(const Expression& condition, const EvaluationTarget& place, Par
     }
 }
 
-/// Whether an expression contains one of these operations.
+/// Returns whether the expression contains one of these operators.
 bool uses(const Expression& expression, std::initializer_list<Operator> operations)
 {
     return std::ranges::find(operations, expression.operation) != operations.end()
@@ -67,7 +69,7 @@ bool readsEvents(const Expression& expression)
     return uses(expression, {EventAttribute, Message, MadeFor, HasKey, Applies, PrecededBy});
 }
 
-/// The values that one part of a query reads: "n1.term is 2".
+/// Lists the values that a subexpression reads, such as "n1.term is 2".
 class ValuesRead
 {
 public:
@@ -112,7 +114,7 @@ private:
             readAggregate(expression, place);
             return;
         case Operator::PrecededBy:
-            read(expression.children.front(), place); // the other side is about other events
+            read(expression.children.front(), place); // the right operand refers to earlier events
             return;
         default:
             for (const auto& child : expression.children) {
@@ -121,7 +123,7 @@ private:
         }
     }
 
-    /// The value of an aggregate, and what the nodes contribute that decide it.
+    /// Adds the value of an aggregate, and the values at the nodes that determine it.
     void readAggregate(const Expression& aggregate, EvaluationTarget place)
     {
         const bool isInner = place.node.has_value();
@@ -145,7 +147,7 @@ private:
         }
     }
 
-    /// Reads the nodes at which a condition has this truth.
+    /// Adds the values at those nodes where the condition evaluates to `truth`.
     void readNodes(const Expression& condition, bool truth, EvaluationTarget place)
     {
         for (place.node = 0; *place.node < place.cluster->size(); ++*place.node) {
@@ -159,7 +161,7 @@ private:
         }
     }
 
-    /// "size(log) of n2", inside an aggregate.
+    /// Returns the expression's text. Inside an aggregate, the node is appended: "size(log) of n2".
     [[nodiscard]] std::string withNode(const Expression& expression,
                                        const EvaluationTarget& place) const
     {
@@ -180,7 +182,8 @@ private:
     std::vector<std::string> m_values;
 };
 
-/// Explains a condition of a query. A part that is the whole query is not repeated.
+/// Explains a condition of a query. If the deciding subexpression is the whole query, only its
+/// values are listed.
 std::string explained(const Expression& condition, std::string_view query, EvaluationTarget place)
 {
     EvaluationProblem ignored;
@@ -201,7 +204,7 @@ std::string explained(const Expression& condition, std::string_view query, Evalu
     return listed(std::move(texts), maxPartsShown, "; ");
 }
 
-/// The parts of an "and" that ask only about events.
+/// Returns the operands of a top-level "and" that do not read node states.
 Parts eventPartsOf(const Expression& root)
 {
     Parts parts{&root};
@@ -215,7 +218,7 @@ Parts eventPartsOf(const Expression& root)
     return parts;
 }
 
-/// The parts of an "and" that ask only about states and are false.
+/// Explains the operands of a top-level "and" that read only node states and are false.
 std::string falseStatesOf(const Expression& root, std::string_view query,
                           const EvaluationTarget& place)
 {
@@ -247,7 +250,8 @@ std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, E
     if (after >= last) {
         return "there was no event";
     }
-    // The nearest event is the newest of those that fulfil the most parts, from the left.
+    // Find the closest match: the latest event that satisfies the most operands, counted from the
+    // left.
     const auto parts = eventPartsOf(*m_root);
     std::size_t maximum = 0;
     EventId nearest;

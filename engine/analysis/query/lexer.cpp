@@ -82,7 +82,7 @@ private:
                        && (isLetter(m_text[end + 1]) || isDigit(m_text[end + 1]))))) {
             ++end;
         }
-        // A client's request, as tables (c4#3) and messages (c4/3) write it.
+        // Accept a request ID as it is written in tables (c4#3) and in messages (c4/3).
         if (end + 1 < m_text.size() && (m_text[end] == '#' || m_text[end] == '/')
             && isDigit(m_text[end + 1])) {
             for (++end; end < m_text.size() && isDigit(m_text[end]);) {

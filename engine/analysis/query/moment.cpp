@@ -51,7 +51,8 @@ public:
         return std::ranges::count(m_requested, field.name) > 0;
     }
 
-    /// Whether anything that is wanted has changed since the last call.
+    /// Returns whether a requested field or a node's status has changed since the last call. Always
+    /// returns true once the query has read the current time.
     bool takeChange() { return std::exchange(m_changed, false) || m_readsTime; }
 
     void passTo(Instant now) { m_now = now; }
@@ -86,11 +87,11 @@ public:
 private:
     struct Field
     {
-        std::size_t index = 0; ///< in the state
+        std::size_t index = 0; ///< the field's index in the state record
         Bytes bytes{};
         mutable std::optional<describe::Value> value{};
 
-        /// Returns whether it has changed.
+        /// Stores the field's encoded value, and returns whether the value has changed.
         bool set(BytesView now)
         {
             if (bytes == now) {
@@ -108,7 +109,7 @@ private:
         trace::Life life = trace::Life::NotStarted;
         describe::ShapePtr shape{};
         trace::FieldFinder finder{};
-        std::vector<Field> fields{}; ///< those that are wanted, in order
+        std::vector<Field> fields{}; ///< the requested fields, in declaration order
     };
 
     NodeEntry& rowOf(const trace::NodeState& node, const describe::ShapePtr& shape)
@@ -184,7 +185,8 @@ public:
     void recordRules(EventId, const std::vector<std::string>&) override { }
 
 protected:
-    /// All states reported so far belong to events before this one.
+    /// Called when the replay reaches an event. All states reported so far belong to earlier
+    /// events.
     virtual void reach(EventId) = 0;
 
     ReplayedCluster& cluster() { return m_cluster; }
@@ -225,7 +227,7 @@ private:
     bool m_goesOn = true;
 };
 
-/// Looks at one stretch of a run, event by event.
+/// Evaluates a query on a range of a run's events, one event at a time.
 class RangeScanner final : public ClusterRecorder
 {
 public:
@@ -241,7 +243,7 @@ public:
         }
     }
 
-    /// The source reports no states if the query does not use them.
+    /// Evaluates the query on the range. Node states are replayed only if the query uses them.
     void scan()
     {
         if (m_filter && !m_query.usesPastStates()) {
@@ -334,7 +336,7 @@ Result<std::vector<EventId>> momentsIn(const Query& query, const RecordedRun& pa
     return scanner.moments();
 }
 
-/// Why the query cannot be evaluated on the recorded run; nothing if it can.
+/// Returns an error if the query cannot be evaluated on the recorded run.
 std::optional<Error> whyNotAsked(const Query& query, const RecordedRun& past)
 {
     return query.usesStates() && past.states == nullptr
@@ -342,7 +344,8 @@ std::optional<Error> whyNotAsked(const Query& query, const RecordedRun& past)
         : std::nullopt;
 }
 
-/// A query about past states must be evaluated from the first event of the run.
+/// Returns the event at which a scan must begin. A query about past states must be evaluated from
+/// the first event of the run.
 EventId beginningOf(const Query& query, EventId first)
 {
     return query.usesPastStates() ? EventId(1) : first;
@@ -425,7 +428,8 @@ Result<void> extendMatchIntervals(const Query& query, const RecordedRun& past, E
     if (scanner.problem()) {
         return *scanner.problem();
     }
-    // An open period ends here, unless the new stretch begins within it.
+    // Close the last interval if it is open. The loop extends it again if the query still holds at
+    // the start of the new range.
     const bool open = !periods.empty() && !periods.back().end;
     if (open) {
         periods.back().end = after;

@@ -10,7 +10,7 @@ namespace {
 constexpr TypeMask countable = types::list | types::map;
 constexpr TypeMask searchable = types::text | types::word | countable | types::record;
 
-/// They are compared as text, so they can be equal to anything.
+/// Values of these types are compared as text, so they can be tested for equality with any type.
 constexpr TypeMask readable = types::text | countable | types::record;
 
 bool isSettled(StaticType sort)
@@ -34,7 +34,8 @@ std::string expectedTypeMessage(TypeMask type, const Expression& left, const std
         + found;
 }
 
-/// "'n1.log' is a list: expected a number such as size(n1.log) before '<'"
+/// Returns an error message such as "'n1.log' is a list: expected a number such as size(n1.log)
+/// before '<'".
 std::string notANumber(const Expression& expression, std::string_view where)
 {
     const bool counts = (typesOf(expression) & ~countable) == 0;
@@ -80,7 +81,7 @@ TypeMask typesOf(const Expression& expression)
     }
     switch (expression.staticType) {
     case StaticType::Number:
-        return types::number | types::time; // compared with a time, it means nanoseconds
+        return types::number | types::time; // a number compared with a time means nanoseconds
     case StaticType::Word:
     case StaticType::Anything:
         return decimalOf(expression.text) ? types::text : types::word;

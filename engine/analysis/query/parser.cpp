@@ -56,7 +56,7 @@ bool isTotal(const Expression& expression)
     return expression.operation == Operator::Plus || expression.operation == Operator::Minus;
 }
 
-/// The sort of max(…), min(…) and sum(…) is the sort of their argument.
+/// Returns the static type of a function's result. max() and min() have the type of their argument.
 StaticType sortOfTaken(const Function& function, const Expression& argument)
 {
     if (function.operation == Operator::Max || function.operation == Operator::Min) {
@@ -134,7 +134,7 @@ void Parser::descend(std::size_t column)
     }
 }
 
-/// Fails if the expression before this place can be neither true nor false.
+/// Fails if the expression that was just parsed cannot be a Boolean.
 void Parser::requireBoolean(const Expression& expression) const
 {
     const bool may = expression.staticType == StaticType::Boolean
@@ -147,7 +147,8 @@ void Parser::requireBoolean(const Expression& expression) const
     }
 }
 
-/// Marks an expression as the text from that token up to the next one.
+/// Sets the expression's source range. The range begins at `token` and ends before the next
+/// unparsed token.
 Expression Parser::withSourceRange(std::size_t token, Expression expression) const
 {
     expression.begin = m_tokens[token].column - 1;
@@ -175,7 +176,7 @@ std::vector<Expression> Parser::pair(Expression left, Expression right)
     return both;
 }
 
-/// "and", "or" and "not" of conditions, or a single value of any kind.
+/// Parses conditions combined with "and", "or" and "not", or a single value of any type.
 Expression Parser::parseCondition()
 {
     descend(peek().column);
@@ -189,7 +190,8 @@ Expression Parser::parseConjunction()
     return parseChain(Operator::And, "and", "&&", &Parser::parseNegation);
 }
 
-/// One operand, or a flat list of them, however long.
+/// Parses one or more operands joined by the same operator. They form a flat list, so a long chain
+/// does not deepen the tree.
 Expression Parser::parseChain(Operator operation, std::string_view word, std::string_view symbol,
                               Expression (Parser::*operand)())
 {
@@ -248,7 +250,7 @@ Expression Parser::parsePrecededBy(Expression left)
     return both;
 }
 
-/// A comparison, or a value by itself.
+/// Parses a comparison, or a single value.
 Expression Parser::parseComparison()
 {
     const auto begin = m_at;
@@ -286,8 +288,8 @@ Expression Parser::parseComparison()
     return withSourceRange(begin, std::move(compared));
 }
 
-/// If a word is a possible value of the left side, it means that value, even if it is also the name
-/// of something else.
+/// Parses the right side of a comparison. A word that is a possible value of the left side means
+/// that value, even if it also names something else, such as a field.
 Expression Parser::parseRightOperand(const Expression& left, bool leftIsKey, Operator operation)
 {
     if (isWordInText(left)) {
@@ -300,8 +302,8 @@ Expression Parser::parseRightOperand(const Expression& left, bool leftIsKey, Ope
     if (std::find(words.begin(), words.end(), peek().text) != words.end()) {
         return unknown(m_tokens[m_at++]);
     }
-    // A misspelt value is an error, not a key. Both sides cannot be keys, or two misspelt words
-    // would be a valid query.
+    // Read an unknown word as a map key only if the left side has no fixed set of values and is not
+    // itself a key. Otherwise a misspelt value, or two misspelt words, would form a valid query.
     const bool before = std::exchange(m_takesKeys, words.empty() && !leftIsKey);
     auto operand = parseSum();
     m_takesKeys = before;
@@ -324,7 +326,7 @@ Expression Parser::parseSum()
     return left;
 }
 
-/// left + right, or left - right.
+/// Builds the expression `left + right` or `left - right`.
 Expression Parser::makeArithmetic(const Token& symbol, Expression left, Expression right)
 {
     const auto isNumber = [](StaticType sort) {
@@ -334,7 +336,7 @@ Expression Parser::makeArithmetic(const Token& symbol, Expression left, Expressi
         : isNumber(right.staticType)            ? right.staticType
                                                 : StaticType::Anything;
     const TypeMask both = numericTypesOf(typesOf(left)) & numericTypesOf(typesOf(right));
-    // For a long total, only the outermost expression keeps its text.
+    // In a long sum, only the outermost expression keeps its text, which avoids quadratic copying.
     auto text = isTotal(left) ? std::move(left.text) : left.text;
     text += " " + symbol.text + " " + right.text;
     const auto operation = symbol.text == "+" ? Operator::Plus : Operator::Minus;
@@ -354,7 +356,7 @@ Expression Parser::negated(const Token& minus, Expression positive)
         positive.staticType == StaticType::Number || positive.staticType == StaticType::Time;
     if (positive.operation == Operator::Literal && isNumber && !positive.text.starts_with('-')) {
         positive.number = -positive.number;
-        positive.text = text; // a stored text equals a value that is written the same way
+        positive.text = text; // comparisons with strings use this text
         return positive;
     }
     auto result = makeArithmetic(minus, make(Operator::Literal, minus.column, StaticType::Number),
@@ -363,7 +365,7 @@ Expression Parser::negated(const Token& minus, Expression positive)
     return result;
 }
 
-/// A value, or a condition in parentheses.
+/// Parses a value, or a condition in parentheses.
 Expression Parser::parsePrimary()
 {
     const auto begin = m_at;
@@ -393,7 +395,7 @@ Expression Parser::parseValue()
     case Token::Kind::Text:
         ++m_at;
         literal.staticType = StaticType::Word;
-        literal.truth = true; // a quoted word is always a plain text
+        literal.truth = true; // marks the word as resolved: a quoted word is always a string
         return literal;
     case Token::Kind::Word:
         return parseWord();

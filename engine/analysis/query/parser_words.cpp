@@ -6,14 +6,14 @@
 #include <algorithm>
 #include <utility>
 
-/// The meaning of a word: a function, an attribute, a field, a node or a value.
+/// This file resolves a word of a query to a function, an attribute, a field, a node or a value.
 namespace lightcone::analysis::query {
 
 using describe::ShapeKind;
 
 namespace {
 
-/// The argument of a maximum, or of a node's name.
+/// Returns the expression inside any max(), min() or node prefix, such as `role` in `n1.role`.
 const Expression& innermost(const Expression& expression)
 {
     const auto* found = &expression;
@@ -30,7 +30,7 @@ bool isAmong(const std::string& word, const std::vector<std::string>& words)
     return std::ranges::find(words, word) != words.end();
 }
 
-/// c4#3, or c4/3.
+/// Parses a request ID such as c4#3 or c4/3.
 std::optional<RequestId> requestNamed(std::string_view text, const describe::NodeNames& names)
 {
     const auto mark = text.find_first_of("#/");
@@ -110,7 +110,7 @@ bool Parser::isUnknown(const Expression& expression)
         && !expression.truth;
 }
 
-/// A word without a meaning of its own: a value, if the other side of a comparison accepts it.
+/// Returns an unresolved word. It becomes a value if the other side of a comparison accepts it.
 Expression Parser::unknown(const Token& token)
 {
     auto word = make(Operator::Literal, token.column, StaticType::Word);
@@ -137,14 +137,15 @@ Expression Parser::resolveComparedWord(const Expression& other, Expression word,
     if (isUnknown(other)) {
         unknownWord(token);
     }
-    word.truth = true; // resolved
+    word.truth = true; // marks the word as resolved
     if (isNone && other.staticType != StaticType::Word) {
         word.staticType = StaticType::Anything;
     }
     return word;
 }
 
-/// A word that is no field of a node can be a key of a number in its state.
+/// Resolves a word that is not a node's field as a key of the state's only map. This requires a map
+/// from strings to numbers.
 std::optional<Expression> Parser::contentWord(const Token& token, std::string_view path)
 {
     const auto contents =
@@ -180,7 +181,8 @@ std::optional<Expression> Parser::eventWord(const Token& token)
         static constexpr Attribute topic{"topic", StaticType::Word, "the topic of a log line"};
         attribute = &topic;
     }
-    // Anywhere else it stays a plain word, as in `note ~ applies`.
+    // `applies` is an attribute only before an equality operator. Elsewhere it is a plain word, as
+    // in `note ~ applies`.
     if (token.text == "applies"
         && (isSymbol("==") || isSymbol("=") || isSymbol("!=") || peek().text == "is")
         && !yieldsToField(token)) {
@@ -212,8 +214,8 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     return messageField(token, std::string_view(token.text).substr(dot + 1));
 }
 
-/// Whether a word means a message's field rather than an attribute. Only the attribute `operation`
-/// can be compared with a client's request.
+/// Returns whether the word means a message field rather than the event attribute of the same name.
+/// In a comparison with a request ID, such as `operation == c4#3`, it always means the attribute.
 bool Parser::yieldsToField(const Token& token) const
 {
     const bool withRequest =
@@ -221,8 +223,9 @@ bool Parser::yieldsToField(const Token& token) const
     return !withRequest && isMessageField(*m_context.card, token.text);
 }
 
-/// Whether the next word is a literal to search for in a note or text, although a message has a
-/// field of that name. Notes have no such field, so the word is not ambiguous.
+/// Returns whether the next word is literal text to match against `note` or `text`, although it
+/// looks like a request ID or names a message field. Notes have no message fields, so the word is
+/// not ambiguous.
 bool Parser::isWordInText(const Expression& left) const
 {
     const auto& token = peek();
@@ -236,8 +239,8 @@ bool Parser::isWordInText(const Expression& left) const
             && find(eventAttributes(), token.text) == nullptr && !m_context.names.find(token.text));
 }
 
-/// An event can be made for several requests, a message can have several keys, and a step several
-/// rules: == holds if one of them is the given one.
+/// Parses a comparison with `operation`, `anyKey` or `applies`. An event can have several requests,
+/// keys or rules, so == holds if any of them is the given value.
 std::optional<Expression> Parser::parseMembershipTest(const Expression& left, Operator operation,
                                                       const Token& symbol)
 {
@@ -280,7 +283,7 @@ std::optional<Expression> Parser::parseMembershipTest(const Expression& left, Op
         : make(Operator::Not, symbol.column, StaticType::Boolean, {std::move(asked)});
 }
 
-/// A path into the message of the event.
+/// Returns an expression that reads a path in the event's message.
 Expression Parser::messageField(const Token& token, std::string_view path)
 {
     usesEvents = true;
@@ -295,7 +298,7 @@ Expression Parser::messageField(const Token& token, std::string_view path)
     return message;
 }
 
-/// up, or a path into the state of the current node.
+/// Resolves a node attribute such as `up`, or a path into the current node's state.
 std::optional<Expression> Parser::nodeWord(const Token& token, std::string_view path)
 {
     const auto head = path.substr(0, path.find('.'));
@@ -323,7 +326,7 @@ std::optional<Expression> Parser::nodeWord(const Token& token, std::string_view 
     return expression;
 }
 
-/// n4, or n4.role.
+/// Resolves a node such as `n4`, or a field of a node such as `n4.role`.
 std::optional<Expression> Parser::nodePath(const Token& token)
 {
     const auto dot = token.text.find('.');
@@ -375,7 +378,7 @@ std::vector<std::string> Parser::fieldNames() const
     return names;
 }
 
-/// A word that stands alone and is no field. A message's name means `msg is NAME`.
+/// Resolves a word that stands alone and is not a field. A message type's name means `msg is NAME`.
 Expression Parser::bareWord(const Token& token)
 {
     if (m_atNode || !allowsEvents() || !isAmong(token.text, messageNames(*m_context.card))) {
@@ -383,7 +386,7 @@ Expression Parser::bareWord(const Token& token)
     }
     usesEvents = true;
     auto name = unknown(token);
-    name.truth = true; // resolved
+    name.truth = true; // marks the word as resolved
     auto type = make(Operator::Message, token.column, StaticType::Word);
     auto compared = make(Operator::Equal, token.column, StaticType::Boolean,
                          pair(std::move(type), std::move(name)));
@@ -391,7 +394,8 @@ Expression Parser::bareWord(const Token& token)
     return compared;
 }
 
-/// The question that somebody probably means who writes only a value: "kind == reply".
+/// Suggests the comparison that a user probably meant by a lone value, such as "kind == reply" for
+/// "reply".
 std::optional<std::string> Parser::suggestComparison(const std::string& word) const
 {
     const auto& card = *m_context.card;

@@ -97,7 +97,7 @@ bool isIndexStep(std::string_view step)
     return !step.empty() && step.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// The names of the fields that records of a shape have, in any alternative.
+/// Adds the field names of a record shape, or those of all alternatives of a variant.
 void addFieldNames(const ShapePtr& shape, std::vector<std::string>& names)
 {
     if (!shape) {

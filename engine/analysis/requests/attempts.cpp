@@ -1,4 +1,4 @@
-/// The path of a request through the tries of its client.
+/// This file builds a request's critical path across the attempts of its client.
 
 #include "engine/analysis/requests/path_builder.h"
 #include "engine/trace/capabilities.h"
@@ -9,11 +9,13 @@ namespace lightcone::analysis::requests {
 
 namespace {
 
-/// No try has succeeded. The other faults that its tries met stand beside the main one.
+/// Returns the cause of a request that got no response. This is the path's main cause, with the
+/// other faults that the attempts met added as incidental.
 CausePtr whyUnanswered(std::span<const PathSegment> segments)
 {
     auto cause = mainCauseOf(segments);
-    // A node's wait for the same faults says more than that a client waited for a node.
+    // If a node's wait has the same faults, prefer that wait. It is more informative than "the
+    // client waited for a node".
     const auto ofNode = std::ranges::find_if(segments, [&](const PathSegment& segment) {
         return hasRootCauses(cause) && hasRootCauses(segment.cause) && !segment.cause->waits.empty()
             && !isClient(segment.cause->waits.front().node)
@@ -26,7 +28,8 @@ CausePtr whyUnanswered(std::span<const PathSegment> segments)
     return cause;
 }
 
-/// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
+/// Returns the cause of a refusal in a trace without marks. The refusal inherits the cause of the
+/// wait that preceded it, provided that the faults of that wait are still active.
 CausePtr whyTimedOut(std::span<const PathSegment> segments, const FaultConditions& conditions)
 {
     const auto last =
@@ -48,10 +51,10 @@ struct PathBuilder::RequestAttempt
 {
     const trace::Trace& trace;
     const Request& request;
-    std::span<const EventId> exchange; ///< of the whole request, from shortly before this try
-    EventId sent{}; ///< the Request event, if the source shows no messages
-    EventId next{}; ///< the first event after it
-    EventId answer{}; ///< the Deliver that ended it
+    std::span<const EventId> exchange; ///< the request's events around this attempt
+    EventId sent{}; ///< the attempt's Send, or the Request if the trace has no messages
+    EventId next{}; ///< the Send of the next attempt
+    EventId answer{}; ///< the Deliver that ended the attempt
 
     [[nodiscard]] NodeId asked() const { return trace[sent].peer; }
     [[nodiscard]] NodeSubject topicOn(NodeId node) const
@@ -74,7 +77,7 @@ struct PathBuilder::RequestAttempt
                      [&](EventId id, const trace::Event&) { return sendOf(trace, id) == send; });
     }
 
-    /// The peer that the asked node has noted as silent for this request.
+    /// Returns the peer that the target node has noted as unresponsive for this request, if any.
     [[nodiscard]] NodeId silentPeer() const
     {
         const auto note = first(trace::Kind::Note, [&](EventId id, const trace::Event& event) {
@@ -83,7 +86,8 @@ struct PathBuilder::RequestAttempt
         return note ? trace[note].peer : NodeId{};
     }
 
-    /// The newest one up to that event: at this node, or else at any.
+    /// Returns the request's latest delivery to `node` up to the event `last`. If there is none,
+    /// returns its latest delivery to any member.
     [[nodiscard]] EventId arrivalBefore(EventId last, NodeId node) const
     {
         EventId there;
@@ -99,7 +103,7 @@ struct PathBuilder::RequestAttempt
 
 CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
 {
-    constexpr std::size_t near = 48; // events of the exchange that can concern one try
+    constexpr std::size_t near = 48; // an attempt sees this many events before and after its Send
     const auto& trace = m_inputs.trace;
     const auto exchange = m_inputs.requests.exchangeOf(request);
     std::vector<RequestAttempt> tries;
@@ -113,8 +117,8 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
         tries.push_back({trace, request, exchange, request.begin});
     }
     CriticalPath path;
-    NodeId holder; // has taken an earlier try, and has not answered it
-    CausePtr cause; // of the newest try that has one
+    NodeId holder; // the node that received an earlier attempt and has not responded
+    CausePtr cause; // the cause of the latest attempt that has one
     const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
     for (std::size_t i = 0; i < tries.size(); ++i) {
         auto& each = tries[i];
@@ -154,7 +158,8 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
         if (over) {
             const auto own = each.answer ? whyRejected(each, false) : mainCauseOf(partial.segments);
             cause = hasRootCauses(own) || !hasRootCauses(cause) ? own : cause;
-            for (auto& segment : partial.segments) { // The way to a node that says no is wasted.
+            // Time spent on a rejected attempt inherits the cause of the rejection.
+            for (auto& segment : partial.segments) {
                 segment.cause = each.answer && hasRootCauses(own) && !hasRootCauses(segment.cause)
                     ? own
                     : segment.cause;
@@ -191,8 +196,9 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
     return path;
 }
 
-/// The explorer's own client reports which node it asked. If that node was down or paused, the time
-/// of the attempt that has no other cause is a wait for that node.
+/// Attributes a timed-out attempt of the explorer's own client, which reports the node that it
+/// contacted. If that node was down or paused, any time without another cause becomes a wait for
+/// that node.
 void PathBuilder::addUnansweredAttempt(CriticalPath& path, EventId timeout, Instant from) const
 {
     const auto& note = m_inputs.trace[timeout];
@@ -268,7 +274,8 @@ void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each
     } else {
         attributeTime(partial, each.topicOn(each.asked()), {});
     }
-    // Only its age tells of the time before a real node first read the request.
+    // The time before a real node first read the request has no events, and is known only from the
+    // request's age.
     partial.add(trace[each.request.begin].at, {PathSegment::Kind::Unknown, client});
     auto unread = partial.backTo(partial.earliest);
     unread.add(partial.earliest, {PathSegment::Kind::Unknown, client});
@@ -276,7 +283,9 @@ void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each
     partial.add(std::move(unread));
 }
 
-/// While its client tries a node that is gone, a request goes on waiting at the node that holds it.
+/// While the client retries at an unreachable node, the request may still be waiting at the node
+/// that received an earlier attempt (`holder`). If that wait has a root cause, the path follows it
+/// instead.
 void PathBuilder::followHolder(PartialPath& partial, const RequestAttempt& each, NodeId holder)
 {
     const auto own = mainCauseOf(partial.segments);
@@ -337,11 +346,12 @@ void PathBuilder::followRequest(PartialPath& partial, const RequestAttempt& each
     }
 }
 
-/// Without marks, nobody knows which peers a node needs. So a time has a cause only if something
-/// held up all that it had asked for this request and not heard from, or else all members.
+/// Attributes waits in a trace without marks, where it is unknown which peers a node needs. A
+/// segment gets a cause only if all peers that still owed the node a reply for this request were
+/// blocked. If no reply was outstanding, all other members must have been blocked.
 void PathBuilder::followUnmarked(PartialPath& partial, const RequestAttempt& each, EventId arrival)
 {
-    constexpr std::uint64_t near = 256; // events
+    constexpr std::uint64_t near = 256; // how many events after the arrival are searched
     constexpr Duration shortest = std::chrono::milliseconds(20);
     const auto& trace = m_inputs.trace;
     const auto home = trace[arrival].node;
@@ -384,7 +394,8 @@ void PathBuilder::followUnmarked(PartialPath& partial, const RequestAttempt& eac
     }
 }
 
-/// Why a node said no. What only delayed a request is not why it failed, so that needs a ground.
+/// Returns why a node rejected the attempt. With `needsGround`, the node's waits are ignored and
+/// only a marked reason counts, because a delay does not explain a failure.
 CausePtr PathBuilder::whyRejected(const RequestAttempt& each, bool needsGround)
 {
     const auto& trace = m_inputs.trace;
@@ -394,7 +405,7 @@ CausePtr PathBuilder::whyRejected(const RequestAttempt& each, bool needsGround)
     const auto at = step ? trace[step].at
         : each.answer    ? trace[each.answer].at
                          : each.request.ended;
-    // A real client hears at once that nobody listens.
+    // A real client's connection is refused at once if the node is down, so there is no step.
     const auto absent = m_inputs.conditions.during(
         at, at, step ? FaultCondition::Kind::Rejoining : FaultCondition::Kind::Down, node);
     if (!absent.empty()) {

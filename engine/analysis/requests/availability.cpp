@@ -122,7 +122,8 @@ void OutageDetector::observeEnd(const Request& request, bool isRoutineFailure)
         return;
     }
     outage.last = isRoutineFailure ? EventId{} : request.end;
-    // Some requests hang, and the other clients had merely not asked.
+    // It is not an outage if old requests hang while a new request succeeds at once. The other
+    // clients were merely idle.
     const bool wasIdle = m_candidate->failures == 0 && request.submittedAt >= m_candidate->askedAt
         && request.ended - m_candidate->askedAt <= minOutageLength();
     if (std::exchange(m_isStarting, false) || wasIdle) {
@@ -132,11 +133,13 @@ void OutageDetector::observeEnd(const Request& request, bool isRoutineFailure)
     if (!m_firstTries.isFull() && !isRoutineFailure) {
         m_firstTries.add(request.ended - request.triedAt);
     }
-    // A try that has waited for a recovery does not show how long answers take now.
+    // An attempt that began before the latest recovery may have waited for it, so it does not
+    // reflect the current latency.
     if (request.triedAt >= m_repairedAt.value_or(request.triedAt) && !isRoutineFailure) {
         m_lastTries.add(request.ended - request.triedAt);
     }
-    // The quickest answers come first, so they say little while others are under way.
+    // The fastest responses arrive first, so the first successes do not establish the normal
+    // latency while other requests are still pending.
     if (m_servedAt || m_faultAt || m_open == 0 || m_firstTries.isFull()) {
         m_servedAt = request.ended;
     }

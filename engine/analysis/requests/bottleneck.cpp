@@ -67,7 +67,9 @@ public:
             }
             return nullptr;
         };
-        // A segment can have the cause of an earlier failure, and still wait for something else.
+        // A segment can inherit the cause of an earlier failure while it waits for another
+        // resource. So only a root cause of the segment's own resource replaces the plain
+        // bottleneck.
         const auto ownOr = [&](Bottleneck plain, auto... kinds) {
             const auto* own = ownRootCause(kinds...);
             return own != nullptr ? ofRootCauses(*segment.cause, {*own}) : plain;
@@ -122,8 +124,9 @@ public:
         return {};
     }
 
-    /// Returns the member that was stopped for the longest part of a segment which only a request's
-    /// age shows, with that part's length.
+    /// Returns the member that was down or paused for the longest part of the segment, and the
+    /// length of that part. Applies only to the time before a real node read the request, which is
+    /// known only from the request's age.
     [[nodiscard]] std::pair<NodeId, Duration> stoppedDuring(const PathSegment& segment) const
     {
         std::pair<NodeId, Duration> longest;
@@ -172,8 +175,9 @@ private:
             Bottleneck::Kind::RootCauses, {}, {}, std::make_shared<CauseChain>(std::move(cause))};
     }
 
-    /// A simulated node drops new work if its CPU or its uplink is behind. A real node does not
-    /// report which resource has filled its queue.
+    /// Returns the resource that made a node drop a message for lack of capacity. A simulated node
+    /// drops new work if its CPU or its uplink has a backlog. A real node does not report which
+    /// resource filled its queue.
     [[nodiscard]] Bottleneck ofOverflow(const RootCause& overflow) const
     {
         const auto node = overflow.node;
@@ -201,8 +205,9 @@ private:
         return {Bottleneck::Kind::Cpu, node, {}, causeOf(overflow)};
     }
 
-    /// The key is known if the waiter's own message asked for one key. A wait that is marked again,
-    /// because the lock has a new holder, keeps its key.
+    /// Returns the key that a lock wait is for. The key is known if the waiter's own message
+    /// contains exactly one key. A wait that is marked again because the lock has a new holder
+    /// keeps its key.
     std::string keyOfLock(const Wait& wait)
     {
         auto& key = m_lockKeys[{wait.node, wait.subject}];

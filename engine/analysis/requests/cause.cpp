@@ -17,7 +17,8 @@ void addDeeds(CauseChain& into, const CauseChain& from)
     }
 }
 
-/// Of two beliefs about a node, the first stays.
+/// Adds a belief to the list. If the list already has a belief about one of its peers, the existing
+/// belief about that peer is kept.
 void addBelief(std::vector<Wait>& all, Wait belief)
 {
     for (const auto& each : all) {

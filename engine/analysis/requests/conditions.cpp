@@ -12,7 +12,7 @@ namespace {
 
 using ConditionKind = FaultCondition::Kind;
 
-/// Older rules are no longer searched.
+/// Only this many of the most recent rules are searched.
 constexpr std::size_t maxRules = 256;
 
 } // namespace
@@ -68,7 +68,8 @@ void FaultConditions::observe(EventId id, const trace::Event& event)
     }
 }
 
-/// Begins the conditions that follow a momentary fault.
+/// Begins the conditions that follow a momentary fault, such as closed connections or a replaced
+/// disk.
 void FaultConditions::observeAct(EventId id, const trace::Event& event)
 {
     const auto* fault = m_faults.find(id);
@@ -83,7 +84,8 @@ void FaultConditions::observeAct(EventId id, const trace::Event& event)
         begin({ConditionKind::Closed, node, {}, isKilled ? down->fault : id, id, event.at});
         end(event.at + faults::network::Network::reconnectDelay, ConditionKind::Closed, node);
     } else if (verb == faults::actions::Verb::ReplaceDisk && m_faults.source().seesCauses) {
-        // A line can name its node by a query. The next event is always that node's.
+        // The line may select its node by a query, so the node is taken from the next event, which
+        // always belongs to it.
         m_replacement = id;
     }
 }

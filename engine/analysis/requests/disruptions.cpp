@@ -30,7 +30,8 @@ void addTouching(std::vector<Disruption>& found, const std::vector<Disruption>& 
     found.insert(found.end(), first, end);
 }
 
-/// Keeps the list in the order of both `from` and `to`.
+/// Appends a disruption, or merges it into the last one. Keeps the list sorted by both
+/// `firstSentAt` and `recoveredAt`.
 void addDisruption(std::vector<Disruption>& all, Disruption disruption)
 {
     if (all.empty()) {
@@ -165,7 +166,8 @@ void DisruptionLog::observeDrop(EventId id, const trace::Event& event)
     }
 }
 
-/// A mishap lasts from a forced write until all of them are durable.
+/// Tracks an injected slow disk. A disruption lasts from a forced write until all of the node's
+/// forced writes are durable.
 void DisruptionLog::observeDisk(EventId id, const trace::Event& event)
 {
     using trace::Kind;
@@ -196,7 +198,8 @@ void DisruptionLog::observeDisk(EventId id, const trace::Event& event)
     }
 }
 
-/// The sync of a frozen process takes long too. So the longest time without a step does not count.
+/// Detects slow syncs of a real node. A sync also takes long if the whole process is paused, so the
+/// longest gap between the node's steps is subtracted from the sync's duration.
 void DisruptionLog::observeRealDisk(EventId id, const trace::Event& event)
 {
     using trace::Kind;
@@ -288,8 +291,8 @@ RootCause DisruptionLog::whyDropped(EventId id) const
                 id};
     }
     RootCause found{RootCause::Kind::Lost, drop.node, drop.peer, {}, id};
-    // A message that chance drops would not have passed a cut, or reached a dead node. A proxy
-    // reports a cut as a peer that is down.
+    // Blame a crash or a cut if there is one. A randomly dropped message would not have arrived
+    // anyway, and a proxy reports a cut link as a peer that is down.
     const auto cut = faultOf(FaultCondition::Kind::Cut, drop.node, drop.peer);
     const auto crash = faultOf(FaultCondition::Kind::Down, drop.peer);
     auto reason = static_cast<trace::DropReason>(drop.detail);
@@ -310,7 +313,7 @@ RootCause DisruptionLog::whyDropped(EventId id) const
                 return {RootCause::Kind::Rejoining, node, {}, fault, id};
             }
         }
-        // A real node needs a moment to connect to one that is back.
+        // A real node needs some time to reconnect to a peer that has restarted.
         if (const auto crashes = m_conditions->during(send.at - maxDropEffect, drop.at,
                                                       FaultCondition::Kind::Down, drop.peer);
             !crashes.empty()) {
@@ -376,7 +379,8 @@ std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
         !slow.empty()) {
         return RootCause{RootCause::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
     }
-    // A link keeps its order, so a message also waits for those that were sent while it was slow.
+    // A link delivers in order, so a message also waits behind earlier messages that were sent
+    // while the link was slow.
     std::vector<Disruption> ahead;
     for (const auto& [tag, ofType] : link->second) {
         addTouching(ahead, ofType.late, send.at + travel / 2, send.at);

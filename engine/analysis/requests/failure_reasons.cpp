@@ -1,4 +1,4 @@
-/// Why a node believes something, or has given something up.
+/// This file finds out why a node holds a belief, or why it gave up a wait.
 
 #include "engine/analysis/requests/path_builder.h"
 #include "engine/faults/actions/stored_act.h"
@@ -30,7 +30,7 @@ CausePtr withoutBeliefsOfNodes(CauseChain cause)
 CausePtr PathBuilder::findCause(const NodeSubject& topic, EventId event, Instant now)
 {
     auto entries = m_inputs.marks.before(topic, EventId(event.value + 1));
-    // A node can act on what has just ended.
+    // A node can act on work that has just ended, so use the marks from before that end.
     if (!entries.empty() && markOf(entries.back()).kind == MarkKind::Ends) {
         now = timeOf(markOf(entries.back()));
         entries = entries.first(entries.size() - 1);
@@ -38,7 +38,8 @@ CausePtr PathBuilder::findCause(const NodeSubject& topic, EventId event, Instant
     return findCause(topic, entries, now);
 }
 
-/// The newest wait or ground that has an obstacle. A new campaign is too young to have met one.
+/// Returns the cause of the latest wait or reason that has a root cause. Older marks are searched
+/// too, because a wait that has just begun, such as a new election, has not met the fault yet.
 CausePtr PathBuilder::findCause(const NodeSubject& topic, Entries entries, Instant now)
 {
     constexpr int maxWaits = 4;
@@ -66,11 +67,13 @@ CausePtr PathBuilder::findCause(const NodeSubject& topic, Entries entries, Insta
     return plain;
 }
 
-/// The main cause of the wait that holds after these marks, apart from the topic's ground.
+/// Returns the main cause of the wait that is open after the given marks. The subject's reason
+/// marks are not considered.
 CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Instant now,
                                  bool hasFailed)
 {
-    // What held up an old wait at first is no longer why it lasts.
+    // For a wait that has not failed, examine only the recent past. The fault that first blocked a
+    // long wait may no longer be the reason why it lasts.
     constexpr Duration recent = std::chrono::milliseconds(300);
     constexpr Duration shortest = std::chrono::milliseconds(15);
     const auto* mark = waitAfter(entries);
@@ -98,7 +101,8 @@ CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Inst
     attributeIdleWait(partial, topic, entries, {});
     addPauses(partial, topic.node);
     auto cause = mainCauseOf(partial.segments);
-    // A node that is paused while it waits in vain does not fail by the pause alone.
+    // If the node was already blocked before it was paused, the earlier blockage is the cause of
+    // the failure, and the pause is only incidental.
     const auto pause = std::ranges::find_if(partial.segments, [&](const PathSegment& segment) {
         return segment.kind == PathSegment::Kind::Stopped && segment.node == topic.node
             && segment.cause == cause;
@@ -108,7 +112,7 @@ CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Inst
     return wasStuck ? withIncidentalFaults(pause[1].cause, cause) : cause;
 }
 
-/// The last of the marks is a ground.
+/// Returns the cause of the reason mark that is last in `entries`, and caches it.
 CausePtr PathBuilder::causeOfReason(const NodeSubject& topic, Entries entries)
 {
     const auto number = entries.back().mark;
@@ -120,7 +124,8 @@ CausePtr PathBuilder::causeOfReason(const NodeSubject& topic, Entries entries)
     if (!takeStep()) {
         return nullptr;
     }
-    // A ground lies in the past, so the topics that are being explained may be part of it.
+    // A reason lies in the past, so its cause may involve the subjects that are being visited now.
+    // Clear the visited list for the recursion; the null cache entry prevents a cycle.
     newReasons[number] = nullptr;
     auto visiting = std::exchange(m_visiting, {});
     ++m_depth;
@@ -130,10 +135,11 @@ CausePtr PathBuilder::causeOfReason(const NodeSubject& topic, Entries entries)
          rest = rest.first(rest.size() - 1)) {
         const auto other = computeCauseOfReason(topic, rest);
         if (markOf(entries.back()).kind == MarkKind::Learns && hasBeliefsOfNodes(other)) {
-            // The message brings the present beliefs. Those that the node has kept are older.
+            // The message carries the current beliefs, so drop the node's older beliefs.
             cause = mergeCauses(cause, withoutBeliefsOfNodes(*other));
         } else if (hasBeliefsOfNodes(other) && !other->waits.empty() && hasBeliefsOfNodes(cause)) {
-            // The beliefs are told with one wait. Those of another attempt held at another time.
+            // Beliefs are reported together with one wait. Drop the beliefs of the other attempt,
+            // because they held at a different time.
             cause = mergeCauses(other, withoutBeliefsOfNodes(*cause));
         } else {
             cause = mergeCauses(other, cause);
@@ -177,7 +183,8 @@ CausePtr PathBuilder::computeCauseOfReason(const NodeSubject& topic, Entries ent
         return mainCauseOf(partial.segments);
     }
     if (mark.kind == MarkKind::Learns && m_inputs.trace[step].kind == trace::Kind::Timer) {
-        // A driver arms a timer when a connection closes. Its note has the act as its cause.
+        // A driver arms a timer when a connection closes. The timer's cause is then a note, and the
+        // note's cause is the Act event.
         const auto note = m_inputs.trace[step].cause;
         const auto fault = note ? m_inputs.conditions.faultOf(note) : note;
         if (fault != note && m_inputs.trace[note].peer) {
@@ -191,7 +198,7 @@ CausePtr PathBuilder::computeCauseOfReason(const NodeSubject& topic, Entries ent
     return wait.row != 0 && !isBelief(mark) ? prependWait(wait, inner) : inner;
 }
 
-/// Whether it says what is believed of the node that its subject numbers.
+/// Returns whether the mark states a belief about a node. The subject's number is that node's ID.
 bool PathBuilder::isBelief(const Mark& mark) const
 {
     return mark.kind == MarkKind::Infers && m_inputs.marks.waitInfoOf(mark).namesPeers;
@@ -243,8 +250,9 @@ CausePtr PathBuilder::whyTriggered(const NodeSubject& theirs, EventId step)
     return sender ? findCause(theirs.onNode(event.peer), sender, trace[sender].at) : nullptr;
 }
 
-/// The newest ground of a request or of the work that it has become. The node that answers knows
-/// it best. Nothing if no node has marked one.
+/// Returns the cause of the latest reason that was marked for a request, or for the work that the
+/// request continued as. Marks of the responding node take precedence. Returns nullopt if no node
+/// has marked a reason.
 std::optional<CausePtr> PathBuilder::whyFailed(NodeSubject topic, EventId step)
 {
     constexpr std::size_t maxTopics = 256;

@@ -83,7 +83,7 @@ faults::actions::Act actOfLinkEvent(const trace::Event& event,
         }
     };
     using faults::network::chanceText;
-    // A line without settings would be a reset.
+    // Always emit at least one setting, because a line without settings would mean a reset.
     addIf(model.latency != base.latency || model == base, "latency", toText(model.latency));
     addIf(model.loss != base.loss, "loss", chanceText(model.loss));
     addIf(model.duplicate != base.duplicate, "duplicate", chanceText(model.duplicate));

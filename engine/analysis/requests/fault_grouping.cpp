@@ -11,7 +11,7 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-/// Files can have any instants, so the sum must not overflow.
+/// Adds a duration to an instant without overflow. A file can contain arbitrary timestamps.
 Instant instantAfter(Instant from, Duration time)
 {
     return from > Instant::max() - std::max(time, Duration::zero()) ? Instant::max() : from + time;
@@ -52,8 +52,8 @@ private:
     using Candidates = std::set<std::pair<Instant, std::size_t>>; ///< start time and index
 
     static constexpr std::size_t minEqualFaults = 3;
-    /// The number of later faults that are tried as the second of a series. This is also the number
-    /// of series of one fault that can interleave, and keeps the search linear.
+    /// How many later faults are tried as the second member of a series. The limit keeps the search
+    /// linear, and allows this many series of equal faults to interleave.
     static constexpr std::size_t maxInterleaved = 8;
 
     [[nodiscard]] Occurrence& at(std::size_t i) { return m_singles[i].occurrence; }
@@ -93,7 +93,8 @@ private:
         }
     }
 
-    /// A crash that closes its connections is a killed process.
+    /// Merges a `close` into a simultaneous crash of the same node. Together they are a killed
+    /// process.
     void joinClose(std::size_t close, const std::map<NodeId, std::size_t>& crashes)
     {
         if (verbOf(at(close).act) != Verb::Close) {
@@ -106,7 +107,8 @@ private:
         }
     }
 
-    /// The nemesis of a workload makes some partitions link by link, with an act for each.
+    /// Merges the simultaneous cuts of a workload's nemesis into one fault. The nemesis creates
+    /// some partitions link by link, with one act per link.
     void joinCuts(std::size_t first, std::size_t end)
     {
         std::optional<std::size_t> into;
@@ -144,14 +146,14 @@ private:
         }
     }
 
-    /// Returns the occurrences that lie a whole number of periods after `first`. An occurrence may
-    /// be missing, because a repetition that is impossible is skipped.
+    /// Returns the occurrences that lie a whole number of periods after `first`. The series may
+    /// have gaps, because a repetition that cannot be performed is skipped.
     [[nodiscard]] Series repetitionsAfter(const Candidates::value_type& first,
                                           const Candidates& candidates,
                                           const faults::actions::Repetition& repetition) const
     {
         const auto period = repetition.period;
-        // Only a simulation performs a line exactly on time.
+        // Only a simulation executes a scenario line exactly on time.
         const bool isExact = m_source.seesStart && m_source.seesCauses;
         const auto tolerance = isExact ? Duration::zero() : period / 2;
         Series series{first.second};
@@ -170,7 +172,8 @@ private:
         return series;
     }
 
-    /// Other lines may have the same text, so the line gets the longest series that fits.
+    /// Groups the faults of a repeated scenario line. Other lines may have the same text, so this
+    /// line gets the longest series that fits its period.
     void groupRepetitionsOf(const faults::actions::RepeatedAct& line)
     {
         if (line.repetition.period <= Duration::zero()) {
@@ -200,7 +203,8 @@ private:
         }
     }
 
-    /// An occurrence that has not ended counts as equal until it has lasted longer than `first`.
+    /// Returns whether two occurrences have the same duration. An occurrence that has not ended
+    /// counts as equal until it has lasted longer than `first`.
     [[nodiscard]] bool hasLengthOf(const Occurrence& first, const Occurrence& later)
     {
         if (!first.to || later.to) {
@@ -261,11 +265,12 @@ private:
 
     void groupEqualFaults()
     {
-        // Without times, instants only count steps.
+        // In a trace without timestamps, instants only count steps, so periods are meaningless.
         if (!m_source.seesTimes) {
             return;
         }
-        // The line, the members, whether the fault is injected, and whether it kills a process.
+        // The key is the fault's line, its members, whether it is injected, and whether it kills a
+        // process.
         std::map<std::tuple<std::string, std::vector<NodeId>, bool, bool>, Candidates> equals;
         for (std::size_t i = 0; i < m_singles.size(); ++i) {
             if (m_isTaken[i]) {

@@ -15,7 +15,8 @@ FaultList::FaultList(std::vector<Fault> all)
         const auto& occurrences = m_faults[fault].occurrences;
         for (std::size_t i = 0; i < occurrences.size(); ++i) {
             const Index index{fault, i};
-            // An event that starts a fault belongs to that fault, even if another has joined it.
+            // An event that starts a fault maps to that fault, even if it is also a joined act of
+            // another fault.
             m_byAct.insert_or_assign(occurrences[i].start, index);
             for (const auto act : occurrences[i].joinedActs) {
                 m_byAct.emplace(act, index);

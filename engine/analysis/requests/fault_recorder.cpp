@@ -1,4 +1,5 @@
-/// The records and claims of faults, and the Act events that change them.
+/// This file maintains the records and claims of faults, and handles the Act events that change
+/// them.
 
 #include "engine/analysis/requests/fault_recorder.h"
 
@@ -77,7 +78,7 @@ EventId FaultRecorder::faultOf(EventId id) const
     auto act = trace[id].cause;
     if (act && trace[id].kind == trace::Kind::Reply) {
         act = trace[act].cause;
-        // The request may have waited for its client.
+        // The request may have been queued for a free client, which adds a note to the chain.
         if (act && trace[act].kind == trace::Kind::Note
             && trace[act].detail == trace::queuedDetail) {
             act = trace[act].cause;
@@ -86,8 +87,9 @@ EventId FaultRecorder::faultOf(EventId id) const
     return act && !m_source.readsLines && trace[act].kind == trace::Kind::Act ? act : id;
 }
 
-/// Returns the Act event behind an effect, if there is one. Imported events have no reliable
-/// causes, but the faults of a nemesis directly follow its line.
+/// Returns the Act event that caused an effect, if there is one. Imported events have no reliable
+/// causes, so an effect belongs to an act if it directly follows the act's line at the same
+/// instant.
 EventId FaultRecorder::actOf(EventId effect) const
 {
     if (!m_source.readsLines) {
@@ -100,7 +102,8 @@ EventId FaultRecorder::actOf(EventId effect) const
         : EventId{};
 }
 
-/// The reference is valid until the next call with another event.
+/// Returns the parsed line of an Act event. The reference is valid until the next call with another
+/// event.
 const std::optional<FaultRecorder::Act>& FaultRecorder::lineOf(EventId act) const
 {
     if (m_parsedLine.first != act) {
@@ -150,11 +153,11 @@ void FaultRecorder::markChange()
     }
 }
 
-/// The fault is momentary until it has a claim.
+/// Adds a fault and returns its index. The fault has zero duration until it gets a claim.
 std::size_t FaultRecorder::addRecord(EventId start, Act act, std::optional<Act> written)
 {
     const auto at = (*m_trace)[start].at;
-    // A node's life counts as hit only if the fault can claim it.
+    // A crash or pause gets its nodes later, when it actually claims them.
     const auto verb = verbOf(act);
     auto nodes = verb == Verb::Crash || verb == Verb::Pause ? std::vector<NodeId>()
                                                             : m_targets.membersOf(act);
@@ -167,8 +170,9 @@ std::size_t FaultRecorder::addRecord(EventId start, Act act, std::optional<Act> 
     return m_records.size() - 1;
 }
 
-/// Returns the fault that the current event belongs to, and adds the fault at its first effect.
-/// `effect` describes the event alone, and `first` and `second` are the event's targets.
+/// Returns the index of the fault that the current event belongs to. If this event is the fault's
+/// first effect, the fault is added. `effect` describes only this event, and `first` and `second`
+/// are the event's targets.
 std::size_t FaultRecorder::recordFor(Act effect, NodeId first, NodeId second)
 {
     const auto inverse = cardOf(verbOf(effect)).inverse;
@@ -246,7 +250,8 @@ void FaultRecorder::claim(const Slot& slot, std::size_t record, std::optional<Ki
     addClaim(slot, {record, faultOf(m_event), m_event, condition}, Precedence::Owner);
 }
 
-/// Adds a claim for a fault that finds its target in the condition that it would have caused.
+/// Adds a claim on a slot that another fault already holds. For example, a partition includes a
+/// link that is already cut.
 void FaultRecorder::share(const Slot& slot, std::size_t record)
 {
     if (const auto* owner = ownerOf(slot)) {
@@ -291,7 +296,7 @@ void FaultRecorder::release(const Slot& slot, std::size_t record)
         m_claims.erase(slot);
     }
     dropClaim(slot, dropped);
-    // A link stays cut, and a node stopped, until the event that says otherwise.
+    // A link stays cut, and a node stays down or paused, until its Heal, Restart or Resume event.
     const auto kind = std::get<Kind>(slot);
     const bool awaitsEvent = !m_claims.contains(slot)
         && (kind == Kind::Cut || kind == Kind::Down || kind == Kind::Paused);
@@ -316,7 +321,7 @@ void FaultRecorder::clear(const Slot& slot)
 
 void FaultRecorder::observeAct(const trace::Event& event)
 {
-    // Most acts of many runs are requests, which need not be parsed.
+    // In many runs most acts are client requests, so skip them before the costly parsing.
     const auto text = trace::textOf(event);
     const auto* card = faults::actions::findVerb(faults::actions::splitVerb(text).word);
     if (card == nullptr || card->role == VerbRole::Traffic || !lineOf(m_event)) {
@@ -329,7 +334,7 @@ void FaultRecorder::observeAct(const trace::Event& event)
     }
     const bool isMomentary = roleOf(verb) == VerbRole::MomentaryFault;
     if (!isMomentary && cardOf(verb).inverse != Verb::Heal) {
-        return; // the first effect adds the fault
+        return; // the fault is added at its first effect event
     }
     const bool hasOnlyNames = m_targets.hasOnlyNames(line);
     if (!hasOnlyNames) {
@@ -351,7 +356,7 @@ void FaultRecorder::observeEnd(const faults::actions::EndFault& end)
 {
     const auto matches = m_targets.matcherOf(faults::actions::faultOf(end));
     const auto verb = verbOf(faults::actions::faultOf(end));
-    // The node of a full disk stays down.
+    // Ending a full-disk fault does not restart the node that it crashed.
     const auto isEnded = [verb](const Slot& slot) {
         return std::get<Kind>(slot) != Kind::Down || verb == Verb::Crash;
     };
@@ -376,7 +381,8 @@ void FaultRecorder::observeEnd(const faults::actions::EndFault& end)
     }
 }
 
-/// Links that are already cut get no further Cut event, but the new fault needs them too.
+/// Adds claims on the links of a new fault that are already cut. Such links get no further Cut
+/// event, but they belong to the new fault too.
 void FaultRecorder::shareCuts(EventId start, const Act& resolved, const Act& written)
 {
     const auto first = m_claims.lower_bound({Kind::Cut, {}, {}});
@@ -469,7 +475,7 @@ void FaultRecorder::update(FaultSnapshot& snapshot, EventId last) const
         }
     }
     const auto isKnown = [last](EventId change) { return change && change <= last; };
-    // Records are in the order in which they were shown.
+    // The records are sorted by `shownAt`, so those known at `last` form a prefix.
     const std::span records(m_records.begin(),
                             std::ranges::upper_bound(m_records, last, {}, &Record::shownAt));
     std::map<EventId, std::size_t> repairedFaults;

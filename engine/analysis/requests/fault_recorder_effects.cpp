@@ -1,4 +1,4 @@
-/// What each kind of effect event does to the claims of faults.
+/// This file updates the claims of faults for each kind of effect event.
 
 #include "engine/analysis/requests/fault_effects.h"
 #include "engine/analysis/requests/fault_recorder.h"
@@ -25,7 +25,7 @@ std::vector<DirectedLink> directionsOf(const trace::Event& event)
     return {{event.node, event.peer}};
 }
 
-/// Returns an empty change unless the action changes links.
+/// Returns the link settings that the act changes. The result is empty for any other kind of act.
 faults::network::LinkChange linkChangeIn(const std::optional<faults::actions::Act>& act)
 {
     const auto* link = act ? std::get_if<faults::actions::ConfigureLink>(&*act) : nullptr;
@@ -81,7 +81,8 @@ void FaultRecorder::observeStop(const trace::Event& event)
     const Slot slot{kind, event.node, {}};
     clear({Kind::Paused, event.node, {}});
     if (crashes) {
-        // A connection that has just closed was the first sign of this crash.
+        // If contact was lost only just before, that was the first sign of this crash, and not a
+        // separate fault.
         if (const auto* silence = ownerOf({Kind::Silent, event.node, {}})) {
             auto& record = m_records[silence->record];
             record.withdrawnAt =
@@ -109,7 +110,7 @@ void FaultRecorder::observeStop(const trace::Event& event)
     if (record < known) {
         return;
     }
-    // A region's fault also holds the members that were stopped before.
+    // A fault of a whole region also claims the members that were already stopped.
     for (const auto node : m_targets.membersOf(m_records[record].occurrence.act)) {
         if (m_claims.contains({kind, node, {}})) {
             share({kind, node, {}}, record);
@@ -147,7 +148,8 @@ void FaultRecorder::observeCut(const trace::Event& event)
         markChange();
     }
     for (const auto& [from, to] : links) {
-        // An observer may have reported the link as disconnected before.
+        // An observer may already have reported the link as disconnected. The earlier claim then
+        // remains the owner.
         addClaim({Kind::Cut, from, to}, {record, faultOf(m_event), m_event, Kind::Cut},
                  Precedence::AfterAll);
     }
@@ -181,14 +183,15 @@ bool FaultRecorder::isRepair(EventId id) const
         verb == Verb::ResetLink || verb == Verb::ResetNetwork || verb == Verb::Heal) {
         return true;
     }
-    // A line can also restore links by setting their planned values.
+    // A line is also a repair if it sets the link back to its planned values.
     const auto model = linkModelOf(event);
     const auto& plan = plannedLink();
     return model && model == (event.node && m_network ? m_network : plan)
         && (!plan || linkChangeIn(lineOf(act)).appliedTo(*plan) == *plan);
 }
 
-/// The event has all settings of the link. Only the act says which of them it has changed.
+/// Handles a Link event. The event contains all settings of the link, so only its act shows which
+/// settings were changed.
 void FaultRecorder::observeLink(const trace::Event& event)
 {
     const auto act = actOf(m_event);
@@ -212,8 +215,9 @@ void FaultRecorder::observeLink(const trace::Event& event)
             }
         }
     }
-    // The event restores what the remaining faults prescribe. Only the end of a line that counted
-    // as a repair, such as `network loss=0 for 1s`, brings back a fault that has no record.
+    // After an `end`, the event normally just applies the settings of the remaining faults. The
+    // exception is the end of a line that counted as a repair, such as `network loss=0 for 1s`.
+    // That brings back a fault which has no record.
     if (verb == Verb::End && (act == m_matchedEnd || repairs || !claimed.empty())) {
         return;
     }
@@ -229,7 +233,7 @@ void FaultRecorder::observeLink(const trace::Event& event)
         return owner != nullptr && !set.empty()
             && linkChangeIn(m_records[owner->record].written) == set;
     };
-    // Each real node reports the faults that it had before the watch began.
+    // Ignore duplicates: each real node reports the faults that it had before the watch began.
     if (!m_source.seesStart && std::ranges::any_of(claimed, isSetBy)) {
         return;
     }
@@ -269,9 +273,9 @@ void FaultRecorder::observeRule(const trace::Event& event)
     }
     const auto& line = lineOf(actOf(m_event));
     if (line && actOf(m_event) == m_matchedEnd) {
-        return; // the act has already ended its rule
+        return; // observeEnd() has already released the rule
     }
-    // Equal rules can differ in their names and numbers.
+    // Several rules can be equal, so use the name or number in the act to pick the removed rule.
     const auto* remove = line ? std::get_if<faults::actions::RemoveRule>(&*line) : nullptr;
     const auto name = remove != nullptr ? remove->name : std::string();
     std::optional<Slot> removed;
@@ -296,8 +300,9 @@ void FaultRecorder::observeRule(const trace::Event& event)
     }
 }
 
-/// A clock's condition has the values of all its faults, so the claims cause none themselves. If
-/// `fault` is unset, the condition belongs to the latest fault that remains.
+/// Publishes a clock's condition. The condition combines the skew and drift of all faults on the
+/// clock, so their claims have no conditions of their own. If `fault` is unset, the condition is
+/// attributed to the latest remaining fault.
 void FaultRecorder::publishClock(NodeId node, EventId fault)
 {
     auto event = m_event;
@@ -344,7 +349,8 @@ void FaultRecorder::observeClock(const trace::Event& event)
             clear(drift);
         }
     }
-    // A drift that has ended leaves a skew, which is a fault without an act.
+    // When a drift ends, the skew that it has accumulated remains. That skew is a new fault without
+    // an act.
     const bool isUnclaimed = !m_claims.contains(skew) && !m_claims.contains(drift);
     if (verb == Verb::SetClock || (clock != correct && (verb == Verb::Other || isUnclaimed))) {
         const auto record = recordFor(verb == Verb::SetClock ? *line : effect, node);
@@ -406,7 +412,8 @@ void FaultRecorder::observeProtocolFault(const trace::Event& event, FaultReply::
         : Request{{asked.payload ? describe::toText(asked.payload->describe()) : std::string()}};
     request.to = referenceTo(event.peer, about);
 
-    // A request replaces the earlier ones with its name, and leaves the node's other faults.
+    // A request replaces the node's earlier faults that were made by a request of the same name.
+    // The node's other faults remain.
     const Slot slot{Kind::ProtocolDefined, event.peer, {}};
     if (const auto found = m_claims.find(slot);
         found != m_claims.end() && meaning == FaultReply::Meaning::Lasting) {
@@ -432,8 +439,8 @@ void FaultRecorder::observeProtocolFault(const trace::Event& event, FaultReply::
     }
 }
 
-/// A member without contact is listed as a crash that was only observed. The episodes decide when
-/// such a silence becomes a condition.
+/// Records that contact with a member was lost or regained. A silent member is listed as an
+/// observed crash. The episode analysis decides when such a silence becomes a condition.
 void FaultRecorder::setSilent(NodeId node, bool isSilent)
 {
     const Slot slot{Kind::Silent, node, {}};
@@ -470,7 +477,8 @@ void FaultRecorder::observeNote(const trace::Event& event)
     m_changes.push_back({Kind::Clock, event.node, {}, {}, m_event, event.at, event.at});
 }
 
-/// A lost connection is a cut, unless an operator has made one there.
+/// Tracks the symptoms that real nodes report. A lost connection is recorded as a cut, unless the
+/// link is already cut.
 void FaultRecorder::observeSymptom(const trace::Event& event)
 {
     const auto& about = m_trace->about();

@@ -21,7 +21,8 @@ std::span<const describe::EnumeratorShape> laneRolesOf(const trace::RunInfo& abo
     return state->fields[*field].shape->enumerators;
 }
 
-/// Of several running members with the role, returns the first with the highest epoch.
+/// Returns the running member that has the role just before the event. If there are several,
+/// returns the first with the highest epoch.
 NodeId memberWithRoleBefore(const trace::Trace& trace, const std::string& role, EventId id)
 {
     const auto& members = trace.about().members;
@@ -137,7 +138,8 @@ std::vector<std::vector<NodeId>> FaultTargets::sidesOf(const IsCut& isCut) const
     return sides;
 }
 
-/// Sides of equal size may be swapped, which cuts the same links.
+/// Replaces the roles and queries of a partition by the members on each side. Sides of equal size
+/// may end up swapped, which is harmless because the same links are cut.
 FaultTargets::Act FaultTargets::withSidesResolved(faults::actions::Partition act,
                                                   const IsCut& isCut) const
 {
@@ -184,7 +186,8 @@ FaultTargets::Act FaultTargets::withCutsResolved(const Act& written, EventId act
         auto swapped = withTargets(written, event.peer, event.node);
         return !fits(straight) && fits(swapped) ? swapped : straight;
     }
-    // All links were cut before. A query is taken to have selected the first members that fit.
+    // There is no Cut event, because all links were already cut. Assume that a query selected the
+    // first members whose links match.
     auto known = withRolesResolved(written, act);
     if (hasOnlyNames(known)) {
         return known;

@@ -3,8 +3,9 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-// Files store these names of subjects. A subject's number is an event, and the first peer is the
-// node. The other number is a leg's nanoseconds, or a failure's row.
+// An imported path is stored as marks with these subject names, which are part of the file format.
+// In such a mark, the subject's number is an event, and the first peer is the node. The `other`
+// number is a segment's length in nanoseconds, or a failure's row.
 constexpr std::string_view importedSegment = "leg";
 constexpr std::string_view statedFailedTry = "failedTry";
 constexpr std::string_view statedFailure = "failure";
@@ -79,14 +80,16 @@ std::optional<CriticalPath> importedPathOf(const trace::Trace& trace, const Requ
             reached += length;
         }
     }
-    // An import moves an event that would precede its cause, so a request may end later.
+    // An import postpones an event that would precede its cause, so the request may end after its
+    // last segment.
     if (reached < request.ended) {
         path.segments.push_back({.node = request.id.client, .from = reached, .to = request.ended});
     }
     return path;
 }
 
-/// A wait for an answer counts for the service that was asked.
+/// Returns the time that the request spent at each service. A wait for a response counts for the
+/// service that was called.
 std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Request& request)
 {
     using Is = PathSegment::Kind;

@@ -5,7 +5,8 @@ namespace lightcone::analysis::requests {
 LatencyBaseline::LatencyBaseline(const trace::RunInfo& about)
     : m_seesTimes(trace::capabilitiesOf(about).seesTimes)
 {
-    // A client and the node that it needs may both be far away, with nothing wrong.
+    // Allow two round trips between regions. Even without a fault, both the client and a node that
+    // its request needs may be far away.
     for (const auto& region : about.regions) {
         for (const auto latency : region.latencies) {
             m_margin =
@@ -14,8 +15,8 @@ LatencyBaseline::LatencyBaseline(const trace::RunInfo& about)
     }
 }
 
-/// The samples come from one interval without faults, and then stay. So neither an overload nor the
-/// aftermath of a fault becomes the baseline.
+/// Samples a successful request. All samples come from one interval without faults, and are never
+/// replaced. So neither an overload nor the aftermath of a fault becomes the baseline.
 void LatencyBaseline::observeSuccess(const Request& success, const FaultConditions& conditions)
 {
     m_firstSuccess = m_firstSuccess.value_or(success.ended);
@@ -26,8 +27,8 @@ void LatencyBaseline::observeSuccess(const Request& success, const FaultConditio
     }
 }
 
-/// Early requests may have waited for the cluster to start, so they count only if a fault has come
-/// before any other sample.
+/// Returns the baseline latency. Early requests may have waited for the cluster to start, so they
+/// are used only if a fault occurred before there was any other sample.
 Duration LatencyBaseline::value(const FaultConditions& conditions) const
 {
     return m_samples.value() > Duration::zero() || conditions.empty() ? m_samples.value()

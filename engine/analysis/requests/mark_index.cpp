@@ -60,7 +60,7 @@ void MarkIndex::readEvents(EventId last)
 {
     using node::MarkKind;
     const auto& marks = m_trace->marks();
-    if (m_size == 0) { // Growing step by step would move each topic several times.
+    if (m_size == 0) { // Reserve once, because each rehash would move all topics.
         m_topics.reserve(static_cast<std::size_t>(marks.size() / 3));
     }
     for (const auto count = marks.size(); m_size < count && marks[m_size].step <= last.value;

@@ -1,4 +1,5 @@
-/// Where the time of a topic went, on its node and on those that it waited for.
+/// This file attributes the time of a subject, such as a request, to waits on its own node and on
+/// the nodes that it waited for.
 
 #include "engine/analysis/requests/path_builder.h"
 
@@ -53,7 +54,9 @@ PeerWait PathBuilder::peerWaitOf(const NodeSubject& topic, Entries entries) cons
     return peerWait;
 }
 
-/// A participant waits for the coordinator that waits for it. That explains nothing.
+/// Returns whether the open wait leads back to a subject that is already being explained. For
+/// example, a participant waits for the coordinator, which waits for that participant. Such a wait
+/// explains nothing.
 bool PathBuilder::isCircularWait(const NodeSubject& topic, Entries entries) const
 {
     const auto* mark = waitAfter(entries);
@@ -67,8 +70,9 @@ bool PathBuilder::isCircularWait(const NodeSubject& topic, Entries entries) cons
     return visitors > 0 && (visitors == std::ssize(peers) || mark->needed < peers.size());
 }
 
-/// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
-/// the waits that lead up to it, and returns the step that began them.
+/// Fills the path with the subject's waits, going backwards in time. `closing` is the step that the
+/// path has reached, if it is at a step. A nested call covers only the consecutive waits that lead
+/// up to `closing`, and returns the step that began them.
 EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topic, EventId closing,
                                    bool isNested)
 {
@@ -101,7 +105,8 @@ EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topi
     return closing;
 }
 
-/// Fills the way with the one wait that holds after these marks, or with the lack of one.
+/// Fills the path with the single wait that is open after the given marks. Also handles the case
+/// that no wait is open.
 void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, Entries entries,
                                 EventId closing)
 {
@@ -129,9 +134,11 @@ void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, 
         addPauses(rest, topic.node);
         partial.add(std::move(rest));
     }
-    // What a node does because of a belief or a failure has the cause of that.
+    // If the node acts because of a belief or an earlier failure, segments without a root cause
+    // inherit the cause of that reason.
     const auto ground = entries.empty() ? 0 : entries.back().reason;
-    // The beliefs that a queue has inherited are as old as that queue.
+    // Beliefs that are inherited from the work ahead in a queue may be outdated, so they are
+    // replaced or removed.
     const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
     const auto isDated = [&](const PathSegment& segment) {
         return mark != nullptr && mark->kind == MarkKind::WaitsBehind && segment.cause
@@ -155,7 +162,7 @@ void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, 
     }
 }
 
-/// The part of a wait in which nothing was on its way.
+/// Attributes the part of a wait in which no message on the path was in flight.
 void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& topic, Entries entries,
                                     EventId closing)
 {
@@ -164,7 +171,7 @@ void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& top
         return;
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
-        // Its answer may wait for the disk.
+        // The node's response may be waiting for a slow disk sync.
         const auto syncs =
             m_inputs.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
         if (!syncs.empty() && syncs.back().firstSentAt <= partial.earliest
@@ -235,7 +242,8 @@ void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& t
     partial.add(partial.earliest, std::move(own));
 }
 
-/// Work that is handed on no longer depends on the nodes that it has left.
+/// Follows work that moves from node to node. At each time, the path uses the node with the latest
+/// wait, because the work no longer depends on the nodes that it has left.
 void PathBuilder::attributeAcrossNodes(PartialPath& partial, const NodeSubject& topic,
                                        EventId closing)
 {
@@ -264,7 +272,8 @@ void PathBuilder::attributeAcrossNodes(PartialPath& partial, const NodeSubject& 
     }
 }
 
-/// Goes back along the messages that led to a step, until a timer or a client began them.
+/// Follows the messages that led to a step backwards, until it reaches a timer or a client's
+/// message.
 void PathBuilder::followTriggers(PartialPath& partial, const NodeSubject& topic, EventId step)
 {
     const auto& trace = m_inputs.trace;
@@ -288,7 +297,8 @@ void PathBuilder::followTriggers(PartialPath& partial, const NodeSubject& topic,
     }
 }
 
-/// The peer that answered late mattered only because others did not answer at all.
+/// Adds joint causes to the segments of a peer wait. For example, a slow peer delays a quorum only
+/// because another peer is down, so both faults are the cause.
 void PathBuilder::addJointCauses(PartialPath& partial, const PeerWait& peerWait)
 {
     for (auto& segment : partial.segments) {
@@ -309,7 +319,8 @@ void PathBuilder::addJointCauses(PartialPath& partial, const PeerWait& peerWait)
     }
 }
 
-/// The time from the arrival at a node until its step. `marked` has the waits.
+/// Attributes the time between an input's arrival at a node and the step that handles it. `marked`
+/// is the event on which the queue waits are recorded.
 void PathBuilder::attributeCpuWait(PartialPath& partial, NodeId node, EventId marked)
 {
     for (const auto& wait : trace::queueWaitsOf(m_inputs.trace, marked)) {
@@ -335,7 +346,8 @@ void PathBuilder::attributeCpuWait(PartialPath& partial, NodeId node, EventId ma
     }
 }
 
-/// `delivery` is none if the message is still under way.
+/// Attributes a message's time from its Send to its delivery. `delivery` is unset if the message is
+/// still in flight.
 void PathBuilder::attributeTransit(PartialPath& partial, EventId id, EventId delivery)
 {
     const auto& send = m_inputs.trace[id];
@@ -344,7 +356,8 @@ void PathBuilder::attributeTransit(PartialPath& partial, EventId id, EventId del
         return why && why->kind == RootCause::Kind::Late ? why : std::nullopt;
     };
     const auto marked = delivery ? delivery : id;
-    if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
+    // A delayed message that is still in flight has not reached the receiver's CPU queue yet.
+    if (delivery || !lateOnLink()) {
         attributeCpuWait(partial, send.peer, marked);
     }
     const auto late = lateOnLink();
@@ -369,7 +382,8 @@ void PathBuilder::attributeTransit(PartialPath& partial, EventId id, EventId del
     partial.add(send.at, std::move(segment));
 }
 
-/// Between a step and its message, the node's writes become durable.
+/// Attributes the time between a step and the Send of its message. The node holds the message until
+/// its writes are durable.
 void PathBuilder::attributeDiskWait(PartialPath& partial, EventId id)
 {
     const auto& send = m_inputs.trace[id];
@@ -388,7 +402,7 @@ void PathBuilder::attributeDiskWait(PartialPath& partial, EventId id)
     partial.add(std::move(part));
 }
 
-/// Replaces the times in which the node was paused.
+/// Replaces the parts of the path during which the node was paused by Stopped segments.
 void PathBuilder::addPauses(PartialPath& partial, NodeId node) const
 {
     if (partial.segments.empty()) {
@@ -417,7 +431,8 @@ void PathBuilder::addPauses(PartialPath& partial, NodeId node) const
     partial.segments = std::move(result.segments);
 }
 
-/// A crash ends what the node was doing, so it also explains the time after its restart.
+/// Adds Stopped segments for the node's crashes. A crash aborts the node's work, so it also
+/// explains the time after the restart.
 void PathBuilder::addCrash(PartialPath& partial, NodeId node, Instant since, EventId after) const
 {
     const auto crashes =

@@ -1,29 +1,30 @@
-/// Why too few peers answered: the fewest faults that kept enough of them from it.
+/// This file explains why too few peers responded, by finding the fewest faults that blocked enough
+/// of them.
 
 #include "engine/analysis/requests/path_builder.h"
 
 namespace lightcone::analysis::requests {
 
-/// How directly something shows that a peer could not answer. Weaker evidence counts only where the
-/// stronger does not suffice.
+/// How directly the evidence shows that a peer could not respond, from strongest to weakest. Weaker
+/// evidence is used only where stronger evidence does not block enough peers.
 enum class EvidenceStrength : std::uint8_t {
-    Certain, ///< it was down, paused or cut off
-    Waiting, ///< it waited itself
+    Certain, ///< the peer was down, paused or cut off
+    Waiting, ///< the peer was itself waiting
     Dropped,
-    Past, ///< one of those, earlier in this wait; the next try had not come yet
+    Past, ///< stronger evidence ended earlier in this wait, and the retry was still to come
     Delayed,
     Earlier, ///< the last message before this wait was dropped
     Clock,
-    Routine, ///< it was busy, and nothing was wrong
+    Routine, ///< the peer was busy, without any fault
     None,
 };
 
-/// Messages need about this long to meet a fault.
+/// The approximate time that a message needs to run into a fault.
 constexpr Duration lead = std::chrono::milliseconds(20);
 
 namespace {
 
-/// Of a real node, without any act.
+/// Returns whether the root cause is a real node's slow disk that no injected fault explains.
 bool isMeasuredDisk(const RootCause& rootCause)
 {
     return rootCause.kind == RootCause::Kind::SlowDisk && !rootCause.fault;
@@ -31,7 +32,7 @@ bool isMeasuredDisk(const RootCause& rootCause)
 
 } // namespace
 
-/// A time in which one peer was kept from answering.
+/// An interval in which one peer was prevented from responding.
 struct PathBuilder::PeerBlockage
 {
     NodeId peer{};
@@ -80,7 +81,8 @@ void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const PeerW
     };
     add(Is::Down, By::Down, EvidenceStrength::Certain, peer);
     add(Is::Paused, By::Paused, EvidenceStrength::Certain, peer);
-    // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
+    // A cut can block a peer without a Drop event: a proxy may hold the bytes, or the peer may not
+    // have sent anything yet.
     if (peerWait.isPassive || !m_inputs.hasMarks) {
         add(Is::Cut, By::Cut,
             m_inputs.hasMarks ? EvidenceStrength::Earlier : EvidenceStrength::Waiting, peer, self);
@@ -142,7 +144,8 @@ void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const PeerW
             m_inputs.disruptions.onLink(sender, receiver, peerWait.messages, peerWait.since, to),
             add);
         for (const auto& sync : m_inputs.disruptions.onDisk(sender, peerWait.since, to)) {
-            // A node that waits for one peer, as for its leader, may have nothing to send.
+            // A node that waits for a single peer, such as its leader, may have nothing to send.
+            // Its own slow disk then does not explain the wait.
             const bool mayOnlyListen = sender != peer && peerWait.wait.peers.size() == 1;
             if (!isMeasuredDisk(sync.rootCause)
                 || !(mayOnlyListen
@@ -167,8 +170,8 @@ void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Peer
     PartialPath theirs{std::max(peerWait.since, partial.earliest - DisruptionLog::maxDropEffect),
                        partial.reached};
     attributeTime(theirs, topic, {});
-    // A real node that stands still is not seen. Its peers then wait for each other's disks, which
-    // is not why it lacks a quorum.
+    // A pause of a real node is invisible in the trace. The other nodes then wait for each other's
+    // disks, but those disks are not the reason why the quorum is missing, so they are ignored.
     const auto isOthersDisk = [&](const RootCause& each) {
         return isMeasuredDisk(each) && each.node != peer;
     };
@@ -190,7 +193,8 @@ void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Peer
     }
 }
 
-/// Without a cause if enough peers were free to answer.
+/// Returns the segment that explains the wait at the given time. The segment has no cause if enough
+/// peers were free to respond.
 PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& blocks,
                                            const PeerWait& peerWait, Instant at)
 {
@@ -209,7 +213,8 @@ PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& bloc
                 blocked.insert(block.peer);
             }
         }
-        // What still acts comes first, and of that the oldest: it was enough before the others.
+        // Prefer blockages that are still active. Among those, prefer the oldest, because it
+        // blocked the peer before the others began.
         std::stable_sort(usable.begin() + first, usable.end(),
                          [&](const PeerBlockage* one, const PeerBlockage* other) {
                              return std::pair(std::min(other->to, at), one->from)
@@ -248,7 +253,8 @@ PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& bloc
         std::erase_if(usable,
                       [&](const PeerBlockage* block) { return blocked.contains(block->peer); });
     }
-    // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
+    // Real disks are often slow. If they block too few peers to explain the wait, the real cause
+    // was not observed.
     if (hindered.size() < tooMany && hasRootCauses(segment.cause)
         && std::ranges::all_of(segment.cause->rootCauses, isMeasuredDisk)) {
         return {PathSegment::Kind::Silence, wait.node, {}, wait.step};

@@ -6,7 +6,8 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-/// A board numbers its work by a field of the messages. Marks have a subject of the same name.
+/// Returns whether a board numbers its work, such as transactions, by the message field with this
+/// name. Marks use the same name for their subject.
 bool numbersWork(const trace::RunInfo& about, std::string_view name)
 {
     return std::ranges::any_of(about.card.pictures.boards, [&](const node::BoardCard& board) {
@@ -24,7 +25,8 @@ bool numbersRequest(std::uint64_t subject, const Request& request, const trace::
                           about);
 }
 
-/// Follows the request through the subjects as which it continues. Returns the name of its work.
+/// Follows the request's marks through the subjects that it continues as, such as a transaction.
+/// Returns the name of the field that numbers this work.
 std::string readSubjects(const trace::Trace& trace, const Request& request, EventId last,
                          RequestActivity& found)
 {
@@ -50,7 +52,8 @@ std::string readSubjects(const trace::Trace& trace, const Request& request, Even
     return name;
 }
 
-/// The number in a field of that name, also one record deeper.
+/// Returns the number in the record's field with this name. Directly nested records are searched
+/// too.
 std::optional<std::uint64_t> workNamedBy(const describe::Value& value, const std::string& name,
                                          bool isNested = false)
 {
@@ -70,8 +73,9 @@ std::optional<std::uint64_t> workNamedBy(const describe::Value& value, const std
     return std::nullopt;
 }
 
-/// Whether the step wrote the request to disk, and its node crashed before the step's messages
-/// could leave. They leave as soon as the write is durable.
+/// Returns whether the step wrote the request to disk, but the node crashed before the write was
+/// durable. The step's messages are sent as soon as the write is durable, so a crash before any
+/// Send shows this.
 bool isLostByCrash(const RequestAnalysis& analysis, EventId step, const Request& request)
 {
     using trace::Kind;
@@ -119,8 +123,8 @@ RequestActivity activityOf(const RequestAnalysis& analysis, const Request& reque
                            const CriticalPath& path)
 {
     using trace::Kind;
-    constexpr std::uint64_t farthest = 100'000; // events that are read at each end
-    constexpr std::ptrdiff_t maximum = 1000; // that are kept at each end
+    constexpr std::uint64_t farthest = 100'000; // events read at each end of the request
+    constexpr std::ptrdiff_t maximum = 1000; // events kept at each end of the request
     const auto& trace = analysis.trace();
     const auto last = request.isOpen() ? analysis.size() : request.end;
     RequestActivity found;

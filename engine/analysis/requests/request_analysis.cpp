@@ -123,7 +123,8 @@ PathBuilder RequestAnalysis::makePathBuilder() const
             m_reasonCache};
 }
 
-/// Of many requests, the oldest few stand for all that are slow.
+/// Returns the delay shares of the slow running requests. If there are many, only the oldest 16 are
+/// analysed, and their shares are scaled up.
 std::vector<DelayShare> RequestAnalysis::sharesOfRunning(Instant now) const
 {
     constexpr std::int64_t maximum = 16;
@@ -141,8 +142,9 @@ std::vector<DelayShare> RequestAnalysis::sharesOfRunning(Instant now) const
     return shares;
 }
 
-/// What has held up the clients during this wait, or else last. They work side by side, and a wait
-/// far beyond the time that each has lost is overload.
+/// Returns the cause of a request's wait for a free client. This is the cause that delayed the
+/// clients during the wait, or else most recently. Clients work in parallel, so a wait of more than
+/// six times the time that each client lost is overload, and has no cause.
 CausePtr RequestAnalysis::whyQueued(Instant from, Instant to,
                                     const std::vector<DelayShare>& running) const
 {
@@ -266,7 +268,8 @@ CausePtr RequestAnalysis::whySilent(NodeId receiver, std::vector<NodeId> senders
 
 CausePtr RequestAnalysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
 {
-    // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
+    // An unhindered write reaches its replicas quickly, so later faults do not explain why it is
+    // missing.
     const auto to = std::min(until, write.ended + 2 * OutageDetector::minOutageThreshold);
     if (node == write.responder) {
         return nullptr;

@@ -8,10 +8,11 @@
 
 namespace lightcone::analysis::requests {
 
-/// The one reading of a trace. Each use holds the mutex.
+/// The analysis state that all models of a trace share. Every access holds the mutex.
 struct RequestModel::SharedState
 {
-    /// Elements never move: a full array is copied, and its readers keep the old one alive.
+    /// An array that can be read without the lock. Elements never move: a full array is copied to a
+    /// larger one, and its readers keep the old array alive.
     template <class T>
     struct AppendOnlyList
     {
@@ -96,7 +97,8 @@ void RequestModel::readEvents(EventId last)
         return;
     }
     const std::lock_guard lock(m_shared->mutex);
-    // Reading beyond `last` makes outages() independent of how far the other models are.
+    // Read the whole trace, even beyond `last`, so that outages() does not depend on how far other
+    // models have read.
     m_shared->catchUp();
     m_size = last;
     m_firstGap = m_shared->firstGap;

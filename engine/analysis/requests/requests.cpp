@@ -18,7 +18,8 @@ bool beginsLateRecord(const trace::Event& event)
     return event.kind == trace::Kind::Note && trace::textOf(event) == trace::lateRecordNote;
 }
 
-/// Some sources give their requests no ids. A client then has one at a time.
+/// Returns the key that identifies an event's request. Some sources have no request IDs. Each
+/// client then has one request at a time, so the client is the key.
 std::uint64_t requestKeyOf(const trace::Event& event)
 {
     return node::Subject(event.request ? event.request : RequestId{event.node, 0}).number;
@@ -36,7 +37,8 @@ bool mayBeRepair(trace::Kind kind)
     return kind == Kind::Restart || kind == Kind::Resume || kind == Kind::Heal;
 }
 
-/// Where requests make and mend faults, a simulated operator does not ask for service.
+/// Returns whether a simulated operator sent the request, in a protocol whose requests can inject
+/// faults. Such a request does not count for availability.
 bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
 {
     const auto makesFault = [](const auto& row) {
@@ -50,7 +52,8 @@ bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
         && faults::actions::actOf(about, trace[request.cause]).isOperatorRequest;
 }
 
-/// The answer to a request that makes or mends a fault is no service, so it ends no outage.
+/// Reports the end of a request to the outage detector. The response to a request that injects or
+/// repairs a fault does not serve a client, so it does not end an outage.
 void tellEnd(OutageDetector& availability, const Request& request, const trace::Trace& trace,
              Duration slowThreshold)
 {
@@ -192,7 +195,7 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
     }
     auto& request = m_all[found->second];
     if (!m_source.seesStart && isOfClient) {
-        // It was abandoned too early.
+        // The request was considered abandoned, but its client is active again.
         if (request.isOpen() && m_running.insert(request.number).second) {
             m_outageDetector.observeSubmit({.first = request.first, .submittedAt = event.at});
             observeWait(request, request.submittedAt, event.at);
@@ -215,7 +218,8 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
     if (isUnread || (isOfClient && event.kind == Kind::Send)) {
         ++request.tries;
         request.triedAt = attempt.value_or(event.at);
-        if (!m_source.seesStart && request.tries > 1) { // This much stays known if it is abandoned.
+        // Record the wait so far, because the request may be abandoned later.
+        if (!m_source.seesStart && request.tries > 1) {
             observeWait(request, request.submittedAt, event.at);
         }
     }
@@ -224,7 +228,8 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
     return nullptr;
 }
 
-/// A copy that waited for a frozen node can be read after another node has answered.
+/// Handles a request's age, which shows that the request was submitted at `begun`. The request may
+/// already have ended: a paused node can read its copy after another node has responded.
 void RequestTracker::observeAge(Request& request, Instant begun, Instant now)
 {
     if (begun >= request.submittedAt) {
@@ -237,7 +242,8 @@ void RequestTracker::observeAge(Request& request, Instant begun, Instant now)
     observeWait(request, begun, now);
 }
 
-/// Clients were not served from the beginning of this request until the next success.
+/// Tells the outage detector that clients were not served from `from`, when this request began,
+/// until the next success.
 void RequestTracker::observeWait(const Request& request, Instant from, Instant now)
 {
     const auto later = std::ranges::upper_bound(
@@ -253,7 +259,8 @@ void RequestTracker::observeWait(const Request& request, Instant from, Instant n
     }
 }
 
-/// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
+/// Tells the outage detector if the event begins or ends a fault, or shows a real node that is not
+/// being recorded. Returns whether the event is one of these.
 bool RequestTracker::reportFaultChange(const trace::Event& event)
 {
     if (mayBeRepair(event.kind)) {
@@ -325,7 +332,9 @@ void RequestTracker::endRequest(Request& request, EventId id, const trace::Event
     }
 }
 
-/// A node that the observer does not hear may answer its requests, and those that others redirect.
+/// Tracks the nodes with which the observer has lost contact. Such a node may still respond,
+/// unobserved, to the requests that it holds or that are redirected to it. So those requests are
+/// abandoned, and do not count towards an outage.
 void RequestTracker::observeContact(const trace::Event& event)
 {
     const auto contact = trace::contactOf(m_trace->about(), event);
@@ -337,7 +346,7 @@ void RequestTracker::observeContact(const trace::Event& event)
         m_silentSince.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
     if (sender != m_silentSince.end()
         && event.at - sender->second > OutageDetector::minOutageThreshold) {
-        m_outageDetector.observeUnrecordedNode(event.at); // it still runs
+        m_outageDetector.observeUnrecordedNode(event.at); // the silent node is still running
     } else if (!contact || !m_silentSince.emplace(event.node, event.at).second) {
         return;
     }
@@ -354,7 +363,8 @@ void RequestTracker::observeContact(const trace::Event& event)
 void RequestTracker::abandonSilent(Instant now)
 {
     m_sweptAt = now;
-    // A node may have served a redirected client before its own record begins.
+    // If a node's recording begins late, the node may already have served a client that was
+    // redirected to it.
     const bool wasUnseen = beginsLateRecord((*m_trace)[m_size]);
     const auto hasLeft = [&](std::uint32_t number) {
         if (m_all[number].tries >= m_trace->about().members.size() || m_newest[number] == 0) {

@@ -6,7 +6,7 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-/// FNV-1a, from that beginning. A value that is absent is the beginning itself.
+/// Extends an FNV-1a hash by a string. A missing value leaves the hash unchanged.
 std::uint64_t hashOfText(std::uint64_t hash, const describe::Value* value)
 {
     if (value == nullptr || !value->held().exists()
@@ -66,7 +66,8 @@ std::optional<StaleReadDetector::MissedWrite> StaleReadDetector::end(const Reque
     const auto reply = payload->describe();
     const auto* result = reply.exists() ? reply.find("outcome") : nullptr;
     const auto outcome = result != nullptr ? result->name() : std::string_view();
-    // A store with siblings returns them all, and its deletion can leave one.
+    // A store with siblings returns all concurrent values. In such a store, a delete can leave a
+    // sibling behind, so it does not count as the key's newest write.
     const auto* siblings = result != nullptr ? reply.find("values") : nullptr;
     if (running.written) {
         auto& writes = m_values[*running.written];
@@ -86,7 +87,8 @@ std::optional<StaleReadDetector::MissedWrite> StaleReadDetector::end(const Reque
         return std::nullopt;
     }
     const auto writes = m_values.find(hashOfText(running.key, reply.find("value")));
-    // A key has no value at first. Any other value that nobody wrote is not known to be old.
+    // A key starts without a value, so "not found" can be stale even if nothing was deleted. Any
+    // other value without a known write is not known to be old.
     const bool isReplaced = writes == m_values.end()
         ? outcome == "notFound"
         : writes->second.undecided == 0 && writes->second.ended <= running.before.begun;

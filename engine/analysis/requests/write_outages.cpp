@@ -3,7 +3,8 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-/// Replays the writes that were in progress in [from, to].
+/// Returns the outages of writes alone, by replaying the writes that were in progress in [from,
+/// to].
 std::vector<Outage> outagesOfWrites(const RequestTracker& requests, const trace::RunInfo& about,
                                     Instant from, Instant to, Instant now)
 {
@@ -56,7 +57,7 @@ std::vector<Outage> writeOutagesBetween(const RequestTracker& requests, const tr
                                         Instant from, Instant to, Instant now)
 {
     const auto& all = requests.all();
-    // The requests of real nodes are known only in part.
+    // A trace of real nodes shows only some of the requests, so it gets no write outages.
     if (!trace::capabilitiesOf(about).seesStart
         || std::ranges::none_of(all, [&](const Request& each) { return isRead(each, about); })) {
         return {};

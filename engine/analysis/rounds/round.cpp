@@ -49,13 +49,13 @@ public:
 private:
     static constexpr std::size_t blockSize = 128;
 
-    /// A round in little memory. Its other members come from the mark that began it.
+    /// A compact form of a round. The remaining fields of Round come from the mark that began it.
     struct Record
     {
         std::uint32_t mark = 0;
         std::uint32_t end = 0;
         bool isWon = false;
-        /// The peer, and the step that counted its reply.
+        /// Each peer that replied, and the step that counted its reply.
         boost::container::small_vector<std::pair<NodeId, std::uint32_t>, 2> replies{};
     };
 
@@ -69,7 +69,9 @@ private:
     /// The indices of open records, by node, name and number.
     using OpenRounds = std::map<std::tuple<NodeId, std::uint8_t, std::uint64_t>, std::size_t>;
 
-    /// A step's marks precede its lane change, so a round that wins and changes the role is won.
+    /// Reads the marks and lane changes up to `last`. A step's marks are read before its lane
+    /// change. So if a step wins a round and changes the node's role, the round counts as won, not
+    /// abandoned.
     void readUpTo(EventId last)
     {
         const auto& marks = m_trace.marks();
@@ -132,7 +134,7 @@ private:
 
     void count(Record& record, const trace::MarkLog::Entry& mark, NodeId node) const
     {
-        // A node that has joined since the round began is no voter.
+        // A node that joined after the round began is not one of its voters.
         const auto voters = m_trace.marks().peersOf(m_trace.marks()[record.mark]);
         for (const auto peer : m_trace.marks().peersOf(mark)) {
             if (peer != node && std::ranges::count(voters, peer) > 0
@@ -192,7 +194,7 @@ private:
     std::mutex m_mutex;
     std::uint64_t m_marksRead = 0;
     std::uint64_t m_lanesRead = 0;
-    std::vector<const node::RoundCard*> m_cards; ///< by the number of a subject's name
+    std::vector<const node::RoundCard*> m_cards; ///< indexed by a mark's `subjectName`
     std::deque<Record> m_records;
     std::vector<Block> m_blocks;
     OpenRounds m_open;

@@ -11,12 +11,13 @@ namespace {
 
 using trace::Kind;
 
-/// How far after a round's first step its first request and its refusals are searched. A round
-/// whose refusals come later is reported as abandoned, which is true too.
+/// How many events after a round's first step are searched for its first request and its refusals.
+/// A round whose refusals come later is reported as abandoned, which is less specific but still
+/// true.
 constexpr std::uint64_t maxSearchedEvents = 4'000;
 
-/// Returns the position of the round among the rounds that the request asks for; nullopt if the
-/// request does not ask for this round.
+/// Returns the round's position among the rounds that a request covers, such as the entries of a
+/// batch. Returns nullopt if the request is not for this round.
 std::optional<std::uint64_t> positionInRequest(const trace::RunInfo& about, const Round& round,
                                                const describe::Value& request)
 {
@@ -27,13 +28,15 @@ std::optional<std::uint64_t> positionInRequest(const trace::RunInfo& about, cons
     if (field == nullptr || !field->exists() || field->kind() != describe::ShapeKind::UInt) {
         return std::nullopt;
     }
-    const auto position = round.number - field->asUInt() - (addsOne ? 1 : 0); // wraps if lower
+    // A round before the request's first round wraps around to a huge position, and is rejected.
+    const auto position = round.number - field->asUInt() - (addsOne ? 1 : 0);
     const auto& entries = round.card->entries;
     const auto count = entries.empty() ? 1 : trace::elementsOf(fields.find(entries)).size();
     return position < count ? std::optional(position) : std::nullopt;
 }
 
-/// Checks everything but the round's number, which needs the described message.
+/// Returns whether the message could be a request of the round. The round's number is not checked,
+/// because that requires decoding the message.
 bool couldAskFor(const trace::Event& message, const Round& round)
 {
     return round.card != nullptr && message.kind == Kind::Send && message.node == round.node
@@ -48,7 +51,7 @@ bool asksFor(const trace::Trace& trace, EventId send, const Round& round)
         && positionInRequest(trace.about(), round, trace[send].payload->describe());
 }
 
-/// Returns the Send of a Deliver, also if the message was duplicated.
+/// Returns the Send event of a Deliver event, even if the message was duplicated.
 EventId sendOfArrival(const trace::Trace& trace, EventId arrival)
 {
     auto id = trace[arrival].kind == Kind::Deliver ? trace[arrival].cause : EventId{};
@@ -155,7 +158,7 @@ void RoundMessages::assignReply(EventId send)
     if (!request) {
         return;
     }
-    if (!m_served.contains(request)) { // The request may precede the events.
+    if (!m_served.contains(request)) { // The request may precede the selected events.
         assignRequest(request);
     }
     const auto served = servedBy(request);
@@ -164,7 +167,8 @@ void RoundMessages::assignReply(EventId send)
     }
 }
 
-/// A step's messages leave together, so the other messages of a broadcast follow at once.
+/// Forms an unmarked round from a broadcast. A step's messages are sent together, so the
+/// broadcast's other messages directly follow `send`.
 void RoundMessages::formRound(std::span<const EventId> events, EventId send)
 {
     const auto& message = m_trace[send];
@@ -189,7 +193,8 @@ void RoundMessages::formRound(std::span<const EventId> events, EventId send)
     m_firstRequests.push_back(send);
 }
 
-/// A timer that sends the same message again, to a peer that has not replied, retransmits it.
+/// Assigns a retransmission to its unmarked round. A retransmission is an identical message that a
+/// timer sends to a peer that has not replied.
 void RoundMessages::joinUnmarkedRound(EventId send)
 {
     const auto& message = m_trace[send];
@@ -249,7 +254,8 @@ void RoundMessages::keepRelevantRounds(std::span<const EventId> events)
     }
 }
 
-/// Finds the first request and the refusals of a marked round, which need not be among the events.
+/// Finds the first request and the refusals of a marked round. They may lie outside the selected
+/// events.
 void RoundMessages::readBeyondEvents(std::size_t index, EventId last)
 {
     auto& round = m_rounds[index];

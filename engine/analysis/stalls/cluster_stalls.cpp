@@ -34,7 +34,8 @@ void ClusterStallLog::update(Instant now, const ClusterState& state)
     auto found = stallIn(state);
     if (!m_stalls.empty() && m_stalls.back().stall.open) {
         auto& latest = m_stalls.back();
-        // A fault that only adds to a shortage is not its cause.
+        // An additional fault that only worsens the current stall neither starts a new stall nor
+        // counts as its cause.
         if (found && found->stall.hasSameReason(latest.stall)
             && found->isLeaderCutOff == latest.isLeaderCutOff
             && std::ranges::includes(found->stall.cause.faults, latest.stall.cause.faults)) {
@@ -46,7 +47,7 @@ void ClusterStallLog::update(Instant now, const ClusterState& state)
         }
         latest.stall.to = std::max(now, latest.stall.from);
         latest.stall.open = false;
-        // A successor proves that a silent leader was really gone.
+        // The election of a successor proves that the silent leader was really gone.
         latest.isCertain = latest.isCertain
             || (latest.stall.kind == StallKind::NoLeader && state.isLeading
                 && !hasNode(latest.stall.nodes, state.leader));
@@ -160,7 +161,8 @@ std::vector<NodeId> ClusterStallLog::votersReachedBy(NodeId node, const ClusterS
     return reached;
 }
 
-/// Returns the crashes and pauses of the nodes, and for the others their cuts from the group.
+/// Returns why the nodes are unreachable from `group`: each node's crash or pause, or else the cuts
+/// between that node and the group.
 requests::CauseChain ClusterStallLog::whyUnreachable(std::span<const NodeId> nodes,
                                                      std::span<const NodeId> group) const
 {

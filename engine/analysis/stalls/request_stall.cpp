@@ -30,7 +30,7 @@ bool isLackOfCapacity(const Bottleneck& bottleneck)
         || bottleneck.kind == Kind::Link || bottleneck.kind == Kind::Queue;
 }
 
-/// Returns the peers of the wait that a root cause names. If it names none, returns all peers.
+/// Returns the wait's peers that a root cause names. If no root cause names any, returns all peers.
 std::vector<NodeId> blockedPeersOf(const requests::Wait& wait, const CauseChain& cause)
 {
     auto peers = wait.peers;
@@ -71,8 +71,8 @@ NodeId nodeWithOwnSlowDisk(const CauseChain& cause)
     return outermost == cause.waits.end() || outermost->node == node ? node : NodeId{};
 }
 
-/// Returns the stall that a chain of waits shows in [from, to], according to the first row that
-/// names one of the waits.
+/// Returns the stall that a chain of waits shows in [from, to]. The first of the card's rows that
+/// names one of the waits determines the type of stall.
 std::optional<Stall> stallOfChain(const CauseChain& cause, Instant from, Instant to,
                                   std::span<const StallRow> rows)
 {
@@ -121,13 +121,14 @@ public:
         const auto longest = longestClusterStall();
         const auto* clusterStall = longest.first;
         const auto clusterTime = longest.second;
-        // The wait for a free client says nothing about the protocol.
+        // Exclude the wait for a free client, because it says nothing about the protocol.
         const auto served = m_request.begin ? m_end - m_request.begun : Duration::zero();
         const bool hasError = !m_request.isOpen() && m_request.outcome != Outcome::Succeeded;
         const bool isSlow = served > m_analysis.slowThreshold();
         const bool hasKnownCause =
             clusterStall != nullptr && !clusterStall->stall.cause.rootCauses.empty();
-        // After a stall of the whole cluster, a request often waits on for its client's timeout.
+        // After a stall of the whole cluster, a request often keeps waiting for its client's
+        // timeout. Remove the shares that are only such an aftermath of the same faults.
         std::ranges::for_each(m_path.segments, [this](const auto& each) { addSegment(each); });
         if (hasKnownCause) {
             std::erase_if(m_shares, [&](const StallShare& each) {
@@ -156,7 +157,8 @@ public:
                 return std::move(*stall);
             }
         }
-        // As for mainCauseOf(), a third of the time explains a request.
+        // As in mainCauseOf(), a reason explains a request if it accounts for over a third of the
+        // time.
         Duration ofReason{};
         for (const auto& each : m_shares) {
             ofReason += each.stall.hasSameReason(largest->stall) ? each.time : Duration::zero();
@@ -179,7 +181,8 @@ private:
         for (const auto& each : m_cluster.during(m_request.submittedAt, m_end)) {
             const auto time =
                 std::min(each.stall.to, m_end) - std::max(each.stall.from, m_request.submittedAt);
-            // The successor of a silent leader may not be known yet.
+            // Count an open stall even if it is uncertain, because the successor of a silent leader
+            // may not be known yet.
             if (each.stall.row != 0 && (each.isCertain || each.stall.open)) {
                 sum += time;
                 found = time > longest ? &each : found;
@@ -189,8 +192,9 @@ private:
         return {found, sum};
     }
 
-    /// After a repair, a client may still wait for its timeout or back-off. The protocol no longer
-    /// stalls then, so a failed attempt counts only until one of its faults ends.
+    /// Returns the time at which the segment's cause stopped applying. After a repair, a client may
+    /// still wait for its timeout or back-off, but the protocol is no longer stalled. So a failed
+    /// attempt of a request that later succeeds counts only until one of its faults ends.
     [[nodiscard]] Instant endOfCause(const PathSegment& segment) const
     {
         const auto lasts = [&](Instant at) {
@@ -211,7 +215,8 @@ private:
         return low;
     }
 
-    /// Skips the time in which a fault stalled the whole cluster.
+    /// Adds the segment's time to the shares, except the time in which a fault stalled the whole
+    /// cluster.
     void addSegment(const PathSegment& segment)
     {
         if (!segment.cause || segment.kind == PathSegment::Kind::ClientQueue) {
@@ -249,7 +254,8 @@ private:
         });
     }
 
-    /// A node may refuse a request at once, so the reason counts even without a wait.
+    /// Returns the stall that made the request fail. A node may refuse a request at once, so this
+    /// stall counts even if the request never waited.
     [[nodiscard]] std::optional<Stall> stallOfFailure()
     {
         auto stall = stallOfChain(*m_path.failure, m_request.triedAt, m_end, m_cluster.rows());
@@ -260,7 +266,9 @@ private:
         return stall;
     }
 
-    /// A busy resource also prolongs the protocol's waits, so it takes precedence over them.
+    /// Returns a capacity stall if the request was shed, or was slow and spent most of its time on
+    /// busy resources. A busy resource also prolongs the protocol's waits, so this stall takes
+    /// precedence over them.
     [[nodiscard]] std::optional<Stall> capacityStall(Duration served) const
     {
         const auto bottlenecks = m_analysis.bottlenecksOf(m_request, m_end);
@@ -284,8 +292,8 @@ private:
     Instant m_end;
     const requests::RequestAnalysis& m_analysis;
     const ClusterStallLog& m_cluster;
-    /// One for each reason and set of faults, so that a fault which the request only brushed is not
-    /// named with the one that held it up.
+    /// There is one share for each reason and set of faults. This keeps a fault that delayed the
+    /// request only briefly apart from the fault that blocked it.
     std::vector<StallShare> m_shares;
 };
 

@@ -42,7 +42,8 @@ void addRootCauses(requests::CauseChain& into, const requests::CauseChain& from)
         }
         const auto known = into.rootCauses.size();
         into.add(each);
-        // The card's text for an operator's action says more than its root cause.
+        // Keep the card's text for an operator's action, which is more informative than the bare
+        // root cause.
         for (const auto* waits : {&from.waits, &from.beliefs}) {
             std::ranges::copy_if(*waits, std::back_inserter(into.beliefs), [&](const auto& wait) {
                 return into.rootCauses.size() > known && wait.step == each.evidence

@@ -18,7 +18,8 @@ void StallTracker::observeEnd(const requests::Request& request)
     if (path == nullptr || !m_analysis->hasMarks()) {
         return;
     }
-    // Healthy transactions conflict too, and a stale read has not waited.
+    // A failed request counts only if it has a root cause, because transactions also conflict in a
+    // healthy cluster. A stale read does not count, because it has not waited.
     const bool hasError = request.outcome == Outcome::Failed
         ? hasRootCauses(path->failure)
         : request.outcome != Outcome::Succeeded;
@@ -40,8 +41,8 @@ void StallTracker::assign(Assignments& assignments, const requests::Request& req
     }
 }
 
-/// Only requests show that a stall lasts, so it continues across a gap that is shorter than a slow
-/// request.
+/// Adds a stall, and merges it with nearby stalls of the same reason. A stall is visible only while
+/// it affects a request, so gaps up to the slow threshold are bridged.
 void StallTracker::addPart(Assignments& assignments, Stall part) const
 {
     const auto gap = m_analysis->slowThreshold();
@@ -62,7 +63,8 @@ std::vector<Stall> StallTracker::stallsAt(Instant now, std::vector<Stall> shownB
     if (!m_analysis->hasMarks()) {
         return {};
     }
-    // Paths are costly, and the oldest pending requests show the stalls of the others.
+    // Paths are costly to build, so analyse only the oldest pending requests. They show the same
+    // stalls as the others.
     constexpr std::size_t maxPending = 64;
     const auto slowAfter = m_analysis->slowThreshold();
     auto assignments = m_ended;

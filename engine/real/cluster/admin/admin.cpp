@@ -8,7 +8,7 @@
 
 namespace lightcone::real::cluster {
 
-/// The connection to one node. It carries one question at a time, and is not used after a failure.
+/// The connection to one node. It carries one request at a time, and is not reused after a failure.
 class AdminClient::NodeChannel final : public FrameReceiver,
                                        public std::enable_shared_from_this<NodeChannel>
 {
@@ -113,7 +113,7 @@ AdminClient::~AdminClient()
 std::vector<AdminResponse> AdminClient::sendToAll(const std::vector<std::string>& addresses,
                                                   const ExplorerMessage& message, Duration timeout)
 {
-    // Notices the connections that have ended since the last call.
+    // Run the pending handlers, to detect connections that have closed since the last call.
     m_io.restart();
     m_io.poll();
     for (const auto& address : std::set(addresses.begin(), addresses.end())) {
@@ -125,7 +125,8 @@ std::vector<AdminResponse> AdminClient::sendToAll(const std::vector<std::string>
         line->ask(message);
     }
     const auto waits = [](const auto& each) { return each.second->waits(); };
-    // A node that has greeted us from far away gets the time that its answer needs on top.
+    // A distant node needs longer to respond, so the timeout is extended by three times the longest
+    // round trip to any connected node.
     const auto end = [this, near = std::chrono::steady_clock::now() + timeout] {
         constexpr int roundTripsToAnswer = 3;
         Duration longest{};
@@ -148,7 +149,7 @@ std::vector<AdminResponse> AdminClient::sendToAll(const std::vector<std::string>
     return answers;
 }
 
-/// Asks each known address that has not been asked yet.
+/// Requests the configuration from each known address that is not in `byAddress` yet.
 void AdminClient::fetchConfigurations(std::map<std::string, AdminResponse>& byAddress)
 {
     auto addresses = m_plan.addresses;
@@ -160,7 +161,8 @@ void AdminClient::fetchConfigurations(std::map<std::string, AdminResponse>& byAd
     for (std::size_t i = 0; i < answers.size(); ++i) {
         const auto& answer = byAddress[addresses[i]] = answers[i];
         if (answer.whyNot.empty() && std::ranges::count(m_plan.addresses, addresses[i]) > 0) {
-            // A name for the whole cluster leads to one member after the other.
+            // One host name for the whole cluster can resolve to a different member each time. So
+            // forget the member that responded at this address before.
             std::erase_if(m_respondingAddresses,
                           [&](const auto& each) { return each.second == addresses[i]; });
             m_respondingAddresses[answer.welcome.node] = addresses[i];
@@ -201,7 +203,8 @@ ClusterHealth AdminClient::healthOrLastKnown()
 {
     std::map<std::string, AdminResponse> answers;
     fetchConfigurations(answers);
-    fetchConfigurations(answers); // the members that the first ones have named
+    // The second round asks the members that the first responses have listed.
+    fetchConfigurations(answers);
     std::map<NodeId, const AdminResponse*> byNode;
     std::string whyNone = "no node could be reached";
     for (const auto& [address, answer] : answers) {

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t longestToken = 256;
 
-/// Makes a Result from a text; without it the conversion to Error would be ambiguous.
+/// Wraps a string in a successful Result. An implicit conversion would be ambiguous, because a
+/// string also converts to Error.
 Result<std::string> found(std::string text)
 {
     return {boost::system::in_place_value, std::move(text)};

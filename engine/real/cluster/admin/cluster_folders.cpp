@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A text as a TOML string.
+/// Returns the text as a quoted and escaped TOML string.
 std::string tomlText(std::string_view text)
 {
     std::string out = "\"";
@@ -68,7 +68,8 @@ Result<void> writeNew(const fs::path& path, const std::string& text, Secrecy sec
     return {};
 }
 
-/// Creates a certificate, or copies the token.
+/// Writes the subject's credentials into its folder: a new certificate, or a copy of the token if
+/// the cluster has no CA.
 Result<void> writeProof(const ClusterFolders& all, const CertificateSubject& certificateSubject)
 {
     const auto folder = all.root / certificateSubject.name;
@@ -121,7 +122,7 @@ std::string memberLines(const std::vector<MemberAddress>& members)
     return text;
 }
 
-/// The files of that name in the folders below the root, sorted.
+/// Returns the sorted paths of all files with this name in the direct subfolders of `root`.
 std::vector<fs::path> filesNamed(const fs::path& root, const char* name)
 {
     std::vector<fs::path> found;

@@ -19,7 +19,8 @@ const std::string& nameOfFault(const FaultInForce& fault)
 
 std::vector<FaultInForce> faultsIn(const ClusterHealth& health)
 {
-    // A restarted node has only the newer rules, and numbers them differently.
+    // List the members with the longest uptime first. A restarted node has only the newer message
+    // rules, and numbers them differently.
     auto members = health.members;
     std::ranges::stable_sort(members, std::greater(),
                              [](const MemberHealth& each) { return each.status.upSeconds; });
@@ -32,7 +33,8 @@ std::vector<FaultInForce> faultsIn(const ClusterHealth& health)
             }
         }
     }
-    // The rules keep their order, and nothing depends on which node has answered.
+    // Message rules come first and keep their order. The other faults are sorted by their line, so
+    // that the result does not depend on which nodes have responded.
     std::ranges::stable_sort(all, {}, [](const FaultInForce& each) {
         return each.rule.empty() ? each.line : std::string();
     });
@@ -50,8 +52,9 @@ Result<void> endFaults(AdminClient& admin, const ClusterHealth& health,
     const bool keepsCuts = std::ranges::any_of(
         all, [&](const FaultInForce& each) { return cuts(each) && !isMeant(each); });
     std::erase_if(all, std::not_fn(isMeant));
-    std::ranges::reverse(all); // so that the other rules keep their numbers
-    std::map<std::string, std::string> reasons; // by the addresses that were asked
+    // Remove the last rule first, because removing a rule renumbers the rules after it.
+    std::ranges::reverse(all);
+    std::map<std::string, std::string> reasons; // the last error from each address
     for (const auto& fault : all) {
         std::vector<std::string> addresses;
         for (const auto& member : health.members) {
@@ -59,7 +62,8 @@ Result<void> endFaults(AdminClient& admin, const ClusterHealth& health,
                 addresses.push_back(admin.controlAddressOf(member.name));
             }
         }
-        // Without a line, a node heals link by link, and leaves the other cuts.
+        // The line that ends a cut may heal other cuts too. If some cuts must stay, send no line:
+        // the node then heals only this fault's links, one by one.
         const auto line = keepsCuts && cuts(fault) ? std::string() : fault.ending;
         const auto answers = admin.sendToAll(
             addresses, InjectFault{1, faults::network::RemoveRule{nameOfFault(fault)}, line},
@@ -68,7 +72,8 @@ Result<void> endFaults(AdminClient& admin, const ClusterHealth& health,
             reasons[addresses[i]] = answers[i].whyNot;
         }
     }
-    // One ending can end several faults, so only the next status says whether a refusal matters.
+    // One command can end several faults, and a node may then reject the next command. So the new
+    // status decides whether a rejection is an error.
     for (const auto& member : admin.healthOrLastKnown().members) {
         const auto& why = reasons[admin.controlAddressOf(member.name)];
         if (const auto left = std::ranges::find_if(member.status.faults, isMeant);

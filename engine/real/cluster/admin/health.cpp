@@ -15,7 +15,7 @@ namespace {
 
 using trace::Symptom;
 
-/// Whether a member has been behind for `stallSeconds` without any progress.
+/// Returns true if the member has been behind for `stallSeconds` without any progress.
 bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
 {
     // Some roles, such as a monitor, keep no log and stay at 0.
@@ -24,8 +24,9 @@ bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
     return follows && status.committed == status.committedBefore && status.committed < othersBefore;
 }
 
-/// One warning is enough: the settings for the longest round trip fit all others. Under overload, a
-/// round trip is mostly queueing delay, and says nothing about the timeouts.
+/// Adds a warning for the member with the longest round trip. One warning is enough, because
+/// timeouts that fit the longest round trip fit all others. An overloaded cluster gets no warning,
+/// because its round trips are mostly queueing delay.
 void warnOfRoundTrip(ClusterHealth& health)
 {
     const auto& worst = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
@@ -42,8 +43,9 @@ void warnOfRoundTrip(ClusterHealth& health)
     }
 }
 
-/// Statuses are taken at different moments, and a new leader must first learn what is committed.
-/// So only what a member had committed `stallSeconds` ago counts.
+/// Returns true if the member has committed more than the leader. Statuses are taken at different
+/// moments, and a new leader must first learn the commit index. So this compares the member's
+/// commit index of `stallSeconds` ago, and ignores a leader that is younger than 2 s.
 bool isAhead(const NodeStatus& status, const NodeStatus& leader)
 {
     return leader.roleSeconds >= 2 && leader.committed >= 0
@@ -55,8 +57,8 @@ bool isPaused(const MemberHealth& member)
     return std::ranges::count(member.status.conditions, pausedCondition, &Symptom::name) != 0;
 }
 
-/// Returns false for a leader that may have been deposed without knowing it. Other members are
-/// rightly ahead of such a leader.
+/// Returns false for a leader that may have been deposed without knowing it. It is normal for other
+/// members to be ahead of such a leader.
 bool isCurrentLeader(const ClusterHealth& health, const MemberHealth& leader)
 {
     return leader.status.leads && !isPaused(leader)
@@ -66,7 +68,8 @@ bool isCurrentLeader(const ClusterHealth& health, const MemberHealth& leader)
            });
 }
 
-/// What is wrong with a voting member's log; without a name if nothing is.
+/// Returns the problem with a voting member's log, or a Symptom with an empty name if there is
+/// none.
 Symptom symptomOfLog(const ClusterHealth& health, const MemberHealth& member,
                      const MemberHealth& best, std::int64_t committed, std::int64_t committedBefore)
 {
@@ -80,10 +83,11 @@ Symptom symptomOfLog(const ClusterHealth& health, const MemberHealth& member,
                             "inspect' on it",
                             name, best.name, status.committed, best.status.committed)};
     }
-    // A member that an operator has paused or cut off is meant to fall behind.
+    // A member that an operator has paused or cut off is expected to fall behind.
     const auto level = isPaused(member) || !status.cutFrom.empty() ? Symptom::Level::Warning
                                                                    : Symptom::Level::Alarm;
-    // An election takes less than a second.
+    // An election takes less than a second, so a member that has been a candidate for two seconds
+    // does not hear the leader.
     if (hasLeader && status.roleSeconds >= 2
         && (status.role == "candidate" || status.role == "preCandidate")) {
         return {"behind", name, "", name + " does not hear the leader " + best.name, level};
@@ -99,7 +103,7 @@ Symptom symptomOfLog(const ClusterHealth& health, const MemberHealth& member,
         : Symptom{};
 }
 
-/// Adds what a member that answers says of itself.
+/// Adds the symptoms that a responding member reports in its own status.
 void addReported(ClusterHealth& health, const MemberHealth& member)
 {
     const auto& status = member.status;
@@ -109,7 +113,7 @@ void addReported(ClusterHealth& health, const MemberHealth& member)
         all.push_back({"noStatus", name, "", name + " answers, but its build reports no status"});
     }
     for (const auto& each : status.conditions) {
-        if (each.name != pausedCondition) { // it is among the injected faults
+        if (each.name != pausedCondition) { // a pause is listed below, as an injected fault
             const auto text = each.name == "refuses"
                 ? refusalFacts(each.text) + "; " + adviceFor(Diagnosis::Refused)
                 : each.text;
@@ -117,7 +121,7 @@ void addReported(ClusterHealth& health, const MemberHealth& member)
                 {each.name, name, each.peer, fmt::format("{}: {}", name, text), each.level});
         }
     }
-    // Releases up to 0.4 have only the sentences.
+    // Releases up to 0.4 report no conditions, only the texts of their alarms.
     for (std::size_t i = 0; i < status.alarms.size() && status.conditions.empty(); ++i) {
         all.push_back({status.role == "aside" ? trace::asideSymptom : "alarm", name,
                        std::to_string(i + 1), name + ": " + status.alarms[i]});
@@ -146,7 +150,9 @@ struct QuorumRequirement
     std::int64_t count = 0;
 };
 
-/// The voters change while the cluster runs, so no card names them.
+/// Returns the quorums that the cluster needs: a majority of the voters, and the quorums that a
+/// node has reported from the protocol's card. A card cannot list the voters, because they change
+/// while the cluster runs.
 std::vector<QuorumRequirement> needsOf(const ClusterHealth& health,
                                        const std::vector<std::string>& voters,
                                        const boost::json::value& reported)
@@ -181,7 +187,7 @@ std::vector<QuorumRequirement> needsOf(const ClusterHealth& health,
     return needs;
 }
 
-/// Whether both members run, and no injected fault keeps them apart.
+/// Returns true if both members are running, and no injected pause or cut separates them.
 bool areInTouch(const MemberHealth& one, const MemberHealth& other)
 {
     return one.whyDown.empty() && other.whyDown.empty() && !isPaused(one) && !isPaused(other)
@@ -189,7 +195,8 @@ bool areInTouch(const MemberHealth& one, const MemberHealth& other)
         && std::ranges::count(other.status.cutFrom, one.name) == 0;
 }
 
-/// An injected fault is only a warning while a member of the first need reaches enough of each.
+/// Raises an alarm if injected faults leave no quorum. The faults remain mere warnings as long as
+/// some member of the first quorum can reach enough members for every quorum in `needs`.
 void noteTooFewLeft(ClusterHealth& health, const std::vector<QuorumRequirement>& needs)
 {
     if (std::ranges::none_of(health.members, [](const MemberHealth& each) {
@@ -202,7 +209,9 @@ void noteTooFewLeft(ClusterHealth& health, const std::vector<QuorumRequirement>&
             {"unknownNeeds", "", "", "whether enough members are left", Symptom::Level::Unwatched});
         return;
     }
-    std::pair<std::size_t, std::int64_t> best; // the needs that are met, and what the next has
+    // The best result of any member: how many quorums it reaches, and how many members it reaches
+    // of the first quorum that it misses.
+    std::pair<std::size_t, std::int64_t> best;
     for (const auto* centre : needs.front().among) {
         std::size_t met = 0;
         std::int64_t left = 0;
@@ -247,7 +256,7 @@ void noteEarlierReleases(ClusterHealth& health)
     }
 }
 
-/// The running voters that compare their data in this way.
+/// Returns the names of the running voters whose status reports this method of comparing data.
 std::vector<std::string> membersThat(const ClusterHealth& health, std::string_view comparison)
 {
     std::vector<std::string> names;
@@ -259,8 +268,9 @@ std::vector<std::string> membersThat(const ClusterHealth& health, std::string_vi
     return names;
 }
 
-/// Those of the replicas whose data equals that of the first one, directly or through others. Each
-/// must say so itself, because only it knows whether the comparison covered its whole log.
+/// Returns the replicas whose data equals that of the first replica, directly or transitively. Both
+/// replicas of a pair must report the equality, because each one alone knows whether the comparison
+/// covered its whole log.
 std::vector<std::string> equalToFirst(const ClusterHealth& health,
                                       const std::vector<std::string>& replicas)
 {
@@ -340,7 +350,7 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
         return;
     }
     warnOfRoundTrip(health);
-    // A deposed leader may not know it yet, so the newest term decides.
+    // A deposed leader may still claim to lead, so choose the leader with the newest term.
     const auto& best = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
         return std::tuple(each.status.leads, each.status.termNumber, each.status.committed);
     });
@@ -359,7 +369,8 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
             && (best.status.voters.empty()
                 || std::ranges::count(best.status.voters, member.name) != 0);
     }
-    // Leaderless strategies commit no log, and Paxos needs no leader for a single value.
+    // Some clusters are healthy without a leader: leaderless strategies commit no log, and
+    // single-value Paxos has only proposers.
     const bool isSingle = std::ranges::any_of(
         health.members, [](const MemberHealth& each) { return each.status.role == "proposer"; });
     const bool awaitsLeader = std::ranges::any_of(health.members, [](const MemberHealth& each) {

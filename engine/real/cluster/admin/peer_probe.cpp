@@ -13,7 +13,8 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// Whether the member itself gave this answer, and not some other node at its address.
+/// Returns true if the rejection shows that the member itself is running. Other rejections come
+/// from a different node at the member's address, or from a node that is stopping.
 bool isOfTheMember(Rejection code)
 {
     return code != Rejection::Cluster && code != Rejection::Protocol && code != Rejection::Node
@@ -26,7 +27,8 @@ std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr& tls,
                                     const std::vector<MemberAddress>& members)
 {
     constexpr std::size_t maxAsked = 1024;
-    // Without a directory and with a boot of its own, it is accepted and never heard.
+    // The Hello names no data directory and has a random boot id. So the peers accept the probe,
+    // but never take it for the member and never process its frames.
     hello.purpose = Purpose::Peer;
     hello.belongs.boot = randomSeed();
     hello.origin = Origin{0, true};

@@ -52,11 +52,11 @@ struct TomlFile::Impl
 struct TomlTable::Impl
 {
     std::shared_ptr<const TomlFile::Impl> file;
-    const toml::table* table = nullptr; ///< nullptr: the table is missing
-    std::string name; ///< its name in the file, for errors: "[parameters]"
+    const toml::table* table = nullptr; ///< nullptr if the file has no such table
+    std::string name; ///< the table's name for error messages, such as "[parameters]"
     std::vector<std::string> asked;
 
-    /// Another table of the same file.
+    /// Returns a TomlTable for another table of the same file.
     [[nodiscard]] TomlTable below(const toml::table* other, std::string title) const
     {
         TomlTable made;

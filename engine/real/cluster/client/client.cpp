@@ -100,12 +100,12 @@ private:
         MemberAddress member{};
         Address address{};
         ConnectionPtr connection{};
-        std::uint32_t wire = oldestWire; ///< of that connection
-        Instant sentAt{}; ///< its newest request, or else its Welcome
+        std::uint32_t wire = oldestWire; ///< the connection's wire version
+        Instant sentAt{}; ///< when the last request was sent, or else when the Welcome arrived
         std::unique_ptr<Dial> dial{};
         std::vector<node::Client::Transmit> pending{}; ///< requests to send once connected
         RedialBackoff redial{};
-        Instant notBefore{}; ///< do not dial before
+        Instant notBefore{}; ///< the earliest time of the next dial
         std::unique_ptr<boost::asio::steady_timer> redialing{};
     };
 
@@ -114,7 +114,7 @@ private:
         RequestId request;
         OnResult onAnswered;
         std::uint32_t tries = 0;
-        std::uint32_t unanswered = 0; ///< attempts that have left, and that no node has answered
+        std::uint32_t unanswered = 0; ///< the attempts that were sent and got no response
         bool readOnly = false;
         Instant triedAt{};
 
@@ -184,7 +184,7 @@ private:
         return plans;
     }
 
-    /// A new id for the client at that place.
+    /// Returns an unused random id for the client with this index, and registers the id.
     NodeId drawId(std::size_t place)
     {
         auto id = randomClient(m_dice);
@@ -259,8 +259,8 @@ private:
         if (m_order.empty()) {
             return fail("no member of the cluster accepts requests");
         }
-        // Among equal nodes, ask the quickest first. Nodes in tiers may give different answers, so
-        // there the first address keeps its place.
+        // Equivalent nodes: start with the node that responded first. Nodes in tiers may give
+        // different responses, so start with the node at the first address.
         auto first = std::ranges::find_if(
             m_order, [&](NodeId id) { return m_servers[id].address == m_plan.addresses.front(); });
         if (first == m_order.end() || protocol->card().layout == node::Layout::Ring) {
@@ -320,15 +320,15 @@ private:
         }
         const auto kind = append(header, m_head, server.wire);
         what.body->encode(m_body);
-        // When the queue is full, the request is dropped and its time-out follows: the node cannot
-        // keep up.
+        // If the queue is full, the node cannot keep up. The request is then dropped, and times
+        // out.
         server.sentAt = server.connection->send(kind, m_head, m_body) ? now : server.sentAt;
     }
 
     void dial(NodeId id)
     {
         auto& server = m_servers[id];
-        m_seedAddresses->probe(); // a member may have been down until now
+        m_seedAddresses->probe(); // a member may have been down during earlier probes
         auto plan = dialPlan(m_seedAddresses->addressOf(id, server.address));
         plan.hello.protocol = m_welcome.protocol;
         plan.hello.shapes = m_welcome.shapes;
@@ -413,7 +413,7 @@ private:
         performEffects(*place, std::move(effects));
     }
 
-    /// The client that waits for this answer; nothing if its operation or its session has ended.
+    /// Returns the index of the client that waits for this request, or nullopt if none does.
     [[nodiscard]] std::optional<std::size_t> waiterFor(RequestId request) const
     {
         const auto place = m_clientIndices.find(request.client);
@@ -494,8 +494,8 @@ private:
 
     // Operations of the clients
 
-    /// An empty list whose memory was used before. Callbacks submit while effects are performed,
-    /// so several lists can be in use.
+    /// Returns an empty list of effects, reusing memory if possible. Several lists can be in use at
+    /// once, because callbacks submit requests while effects are performed.
     node::Client::Effects spareEffects()
     {
         if (m_spareEffects.empty()) {
@@ -528,7 +528,7 @@ private:
         const auto waiting = waitingOf(place, what.request);
         ++waiting->unanswered;
         waiting->triedAt = steadyNow();
-        if (++waiting->tries == 2) { // a single attempt leaves no doubt
+        if (++waiting->tries == 2) { // `readOnly` matters only after a retry
             const auto* card = node::cardOfRequest(m_protocol->card(), *what.body);
             waiting->readOnly = card != nullptr && card->readOnly;
         }
@@ -562,7 +562,7 @@ private:
         }
     }
 
-    /// A refusal speaks only for the attempt that it answers.
+    /// Returns true if a refused request may still have been executed, e.g. by an earlier attempt.
     static bool mayBeExecuted(const PendingOperation& reported, const node::Client::Finish& what)
     {
         if (what.answer == node::Answer::Done) {

@@ -101,7 +101,7 @@ public:
         finishIfOver();
     }
 
-    /// No callback follows.
+    /// Stops the load without calling any more callbacks.
     void abandon()
     {
         m_stopping = true;
@@ -119,7 +119,7 @@ private:
     struct ClientState
     {
         std::size_t index = 0; ///< its index in the ClusterClient
-        std::uint64_t open = 0; ///< its operations that have begun or are queued
+        std::uint64_t open = 0; ///< the number of its operations that are in flight or queued
         Instant from{}; ///< for a closed loop: the earliest start of the next operation
     };
 
@@ -147,7 +147,8 @@ private:
         const auto now = steadyNow();
         while (!m_stopping && m_next <= now) {
             if (m_plan.lasts != Duration::zero() && m_next - m_measured > m_plan.lasts) {
-                return std::nullopt; // This thread is late, and the timer of the end comes next.
+                // This thread is running late. The timer m_end fires next, and stops the load.
+                return std::nullopt;
             }
             submitOperation(idlestClient(), m_next);
             m_next += m_plan.loop == node::Loop::Poisson ? m_dice.exponential(m_plan.interval)
@@ -158,7 +159,8 @@ private:
 
     std::uint32_t idlestClient()
     {
-        // Round robin over the clients; a free one, if there is any.
+        // Choose the next idle client in round-robin order, or else the client with the fewest open
+        // operations.
         const auto clients = m_plan.clients;
         check(clients > 0, "a plan that was checked before");
         auto best = m_turn;
@@ -307,7 +309,8 @@ private:
         }
     }
 
-    /// Within the measured time, when nobody waits any more.
+    /// Returns the total length of the outages within the measured interval. Call this only when no
+    /// operation is pending.
     [[nodiscard]] Duration unavailable() const
     {
         auto outages = m_availability.ended();
@@ -356,7 +359,8 @@ private:
         if (m_stopping && m_intendedStarts.empty() && !m_abandoned) {
             m_result.unavailable = unavailable();
             m_result.elapsed = std::max(m_stoppedAt - m_measured, Duration::zero());
-            // Also count an outage that lasts until the end of the load, when no answer follows it.
+            // Also count an outage that lasts until the end of the load, and so is not ended by a
+            // response.
             m_result.longestGap = std::max(m_result.longestGap, m_stoppedAt - m_lastDone);
             if (const auto onOver = std::exchange(m_onOver, nullptr)) {
                 onOver(m_result);
@@ -372,21 +376,22 @@ private:
     std::shared_ptr<DeferredTasks> m_endOfTurn = DeferredTasks::forExecutor(m_pace.get_executor());
     std::function<void(const LoadResult&)> m_onOver;
     std::vector<ClientState> m_clients;
-    std::set<std::pair<Instant, std::uint32_t>> m_resting; ///< clients that pause between two
-                                                           ///< operations
+    /// The clients that are pausing between two operations, ordered by the end of the pause.
+    std::set<std::pair<Instant, std::uint32_t>> m_resting;
     LoadResult m_result;
     Instant m_begun{};
     Instant m_measured{};
     Instant m_lastDone{};
     Instant m_stoppedAt{};
-    Instant m_next{}; ///< for an open loop
+    Instant m_next{}; ///< the next arrival time of an open loop
     std::deque<node::PayloadPtr> m_prepared; ///< the request bodies from number m_asked on
     bool m_preparing = false;
     std::uint64_t m_asked = 0;
-    /// From the oldest open operation to the newest one; nothing for those that have ended.
+    /// The intended start time of each operation, from the oldest pending operation to the newest
+    /// one. An entry is nullopt once its operation has ended.
     std::deque<std::optional<Instant>> m_intendedStarts;
     analysis::requests::OutageDetector m_availability{{.seesStart = false}, {}};
-    trace::RunInfo m_about; ///< only its card
+    trace::RunInfo m_about; ///< only `card` is filled in
     std::uint64_t m_timedOutBefore = 0;
     std::uint32_t m_turn = 0;
     bool m_stopping = false;

@@ -18,7 +18,8 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// How many requested states may wait for one explorer; each is a copy of the whole state.
+/// The max number of state requests that one explorer may have pending. Each holds a copy of the
+/// whole state.
 constexpr std::size_t maxPendingInspections = 2;
 
 } // namespace
@@ -29,11 +30,11 @@ struct EncodedState
     std::atomic<bool> isReady{false};
 };
 
-/// Encodes and frees large checkpoints on one thread of its own, one after the other.
+/// Encodes and frees large checkpoints on a dedicated thread, one at a time.
 class ControlPort::Encoder
 {
 public:
-    /// The result must not outlive the encoder.
+    /// Starts encoding the checkpoint. The result must not outlive the encoder.
     std::shared_ptr<const EncodedState> encode(UnencodedCheckpoint kept, bool isSmall,
                                                const std::optional<LegacyNodeFormat>& form)
     {
@@ -63,7 +64,7 @@ private:
     std::unique_ptr<boost::asio::thread_pool> m_thread;
 };
 
-/// The connection to one explorer. It may outlive the port; late answers are then ignored.
+/// The connection to one explorer. It may outlive the ControlPort; late responses are then ignored.
 class ControlPort::ExplorerConnection final
     : public FrameReceiver,
       public std::enable_shared_from_this<ExplorerConnection>
@@ -125,7 +126,7 @@ public:
             return;
         }
         sendCheckpointParts();
-        // An empty part tells the explorer that the node lives.
+        // While a checkpoint is being encoded, send empty parts to show that the node is alive.
         if (!m_checkpoints.empty() && waiting == 0
             && now - m_watermarkAt >= m_limits.watermarkInterval
             && !m_checkpoints.front().state->isReady) {
@@ -139,7 +140,8 @@ public:
         if (news) {
             m_entriesSentAt = now;
         }
-        // A busy node sends a few watermarks too, because they carry its clock.
+        // A busy node also sends watermarks, although less often, because they carry its clock
+        // reading.
         const auto interval = m_limits.watermarkInterval;
         const bool due = news
             ? now - m_watermarkAt >= 5 * interval
@@ -195,7 +197,8 @@ private:
         return {};
     }
 
-    /// Nothing is missing if the node has restarted and all entries since then are available.
+    /// Tells the explorer why its subscription cannot continue at the requested entry. One case is
+    /// a restart of the node, even if all entries of the new boot are available.
     void sendInputsMissing(const Watch& watch, const UnencodedCheckpoint& checkpoint)
     {
         const auto& feed = m_watched->inputLog();
@@ -333,7 +336,8 @@ private:
     void watermark()
     {
         const auto time = m_watched->tick();
-        // Reading the clock may have recorded a standstill, whose entries must come first.
+        // Reading the clock may have logged a process pause. Those entries must be sent before a
+        // watermark.
         if (const auto last = m_watched->inputLog().last(); m_next > last) {
             send(Watermark{time, last, m_watched->wallTime()});
         }
@@ -348,7 +352,8 @@ private:
         sendCheckpointParts();
     }
 
-    /// Sends a few checkpoint parts; encrypting more at once would delay the next step.
+    /// Sends the next few checkpoint parts. Encrypting more at once would delay the node's next
+    /// step.
     void sendCheckpointParts()
     {
         while (open() && !m_checkpoints.empty() && m_checkpoints.front().state->isReady

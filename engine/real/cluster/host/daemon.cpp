@@ -33,7 +33,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-// The interval at which explorers get new entries. Their window draws at most 60 frames a second.
+// How often explorers get new entries. Their window draws at most 60 frames a second.
 constexpr auto betweenFlushes = std::chrono::milliseconds(5);
 
 constexpr auto betweenReports = std::chrono::milliseconds(250);
@@ -123,7 +123,7 @@ public:
         m_peerGatekeeper->checkPeerData = [this](const MemberAddress& peer, const Hello& hello) {
             return m_rejoinCoordinator->checkPeerData(peer.name, hello);
         };
-        // Earlier releases do not say which boot answers.
+        // A peer of an earlier release does not report its boot id, so it passes unchecked.
         m_peerGatekeeper->isAtItsAddress = [this](const Hello& hello) {
             return !hello.origin || m_peers->bootOf(hello.from) == hello.belongs.boot;
         };
@@ -150,7 +150,7 @@ public:
         check(!m_peers, "a node begins once");
         m_membership = {m_plan.setup, std::move(members), {}};
         const auto identity = ownIdentity();
-        // Only `recover` needs the addresses, and only if its configuration lacks them.
+        // Ignore errors: only `recover` reads these addresses, if its configuration lacks them.
         static_cast<void>(saveMembers(
             filesystem(), m_plan.directory,
             fixedMembersOf(*m_plan.protocol, m_plan.setup, m_plan.self, m_membership.members)));
@@ -230,7 +230,7 @@ public:
         m_reporting.cancel();
         m_metrics.reset();
         for (const auto peer : m_rejoinCoordinator->guard().peers()) {
-            m_rejoinCoordinator->setPeerDurable(peer, 0); // stores what is left to store
+            m_rejoinCoordinator->setPeerDurable(peer, 0); // flushes the peer's unsaved count
         }
     }
 
@@ -273,7 +273,7 @@ public:
     }
 
 private:
-    /// The host exists before the connections to its peers; until then messages are dropped.
+    /// Drops messages until the peer connections exist. They are created after the host.
     class DeferredSender final : public MessageSender
     {
     public:
@@ -286,7 +286,7 @@ private:
         void confirmWrites(NodeId to) override { peers->confirmWrites(to); }
     };
 
-    /// The ids by which a data directory can match this cluster.
+    /// Returns this cluster's ids. A data directory must match one of them.
     [[nodiscard]] std::vector<std::string> clusterIds() const
     {
         std::vector<std::string> ids;
@@ -339,7 +339,8 @@ private:
         }
     }
 
-    /// One peer's refusal is enough: it may be the only one that this node confirmed a write to.
+    /// Excludes this node from the cluster. One peer's refusal is enough, because that peer may be
+    /// the only one that knows of a write which this node has acknowledged and lost.
     void exclude(Rejection code, const std::string& why)
     {
         // Posted, because the handler closes the connection that called this function.
@@ -349,7 +350,7 @@ private:
                 return;
             }
             if (code == Rejection::Data && self->m_host->checkFiles()) {
-                // If this fails, the peer refuses the next start too.
+                // Ignore errors: without the mark, the peer refuses the next start too.
                 static_cast<void>(markOutdated(self->filesystem(), self->m_plan.directory, why));
             }
             const auto* next = code == Rejection::Removed
@@ -382,7 +383,7 @@ private:
         }
         m_recentCommits.push_back(numberIn(
             fieldWith(m_plan.protocol->card(), m_host->node(), describe::Facet::Committed)));
-        // The text counts days, so it is logged once a day.
+        // The warning contains the days left, so it changes and is logged once a day.
         if (auto warning = m_plan.tls ? expiryWarning(*m_plan.tls) : "";
             warning != m_expiryWarning) {
             m_log(LogLevel::Warning, "renew the certificate", {{"why", warning}});
@@ -431,7 +432,7 @@ private:
         return {};
     }
 
-    /// Runs only while an explorer is connected.
+    /// Schedules a flush to the explorers. The flush repeats while an explorer is connected.
     void flushSoon()
     {
         if (m_flushPending || m_stopped) {
@@ -471,8 +472,9 @@ private:
     boost::asio::steady_timer m_reporting;
     Instant m_begun = steadyNow();
     std::deque<std::int64_t> m_recentCommits; ///< the committed index at each of the last reports
-    std::map<NodeId, Instant> m_returns; ///< when a peer's connection last changed, after the first
-    std::string m_expiryWarning; ///< the last one in the log
+    /// When each peer's connection last closed or reopened; zero after the first connection.
+    std::map<NodeId, Instant> m_returns;
+    std::string m_expiryWarning; ///< the last warning that was logged
     std::unique_ptr<MetricsPort> m_metrics;
     ControlPort m_control;
     ControlGatekeeper m_controlGatekeeper;
@@ -492,7 +494,8 @@ Result<void> Daemon::Impl::changeRoster(const Roster& roster)
     if (next->roster == m_membership.roster || m_stopped) {
         return {};
     }
-    // First, because a member may be removed for its full disk. Its peers refuse it from now on.
+    // Check this before writing to the disk, because a member may have been removed for having a
+    // full disk. Its peers refuse it from now on.
     if (std::ranges::count(next->roster.removed, m_plan.self) != 0) {
         exclude(Rejection::Removed, std::string(trace::removalReasonPrefix) + "this member");
     }
@@ -513,8 +516,8 @@ Result<void> Daemon::Impl::changeRoster(const Roster& roster)
             return grown;
         }
         m_plan.setup = next->setup;
-        // Explorers learn the members from the greeting. Posted, so that the operator gets an
-        // answer.
+        // Disconnect the explorers, because they learn the members only from the greeting. This is
+        // posted, so that the operator gets a response first.
         boost::asio::post(m_executor, [weak = weak_from_this()] {
             if (const auto self = weak.lock()) {
                 self->m_control.close(std::string(trace::newMemberReason));
@@ -538,7 +541,8 @@ void Daemon::Impl::describeRoundTrip(NodeStatus& status) const
     for (const auto& member : m_membership.members) {
         const auto measured = m_peers->roundTrip(member.id);
         const auto roundTrip = measured + m_host->linkFaults().addedRoundTrip(member.id);
-        // The greeting of a peer that was frozen has waited, and is at first the only measurement.
+        // Ignore a peer for 5 s after it reconnects. At first the greeting is the only measurement,
+        // and it includes the time for which the peer was frozen.
         const auto back = m_returns.find(member.id);
         if (measured > Duration::zero() && roundTrip > longest && back != m_returns.end()
             && steadyNow() - back->second > std::chrono::seconds(5)) {

@@ -11,7 +11,8 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// A greeting has at most 1,024 bytes. The first report has all boots, before any message.
+/// A greeting has at most 1,024 bytes, so it carries only the newest boots. The first report
+/// carries all boots, and is sent before any message.
 constexpr std::size_t bootsInGreeting = 16;
 
 } // namespace
@@ -55,8 +56,10 @@ Result<std::unique_ptr<DiskGuard>> DiskGuard::open(Filesystem& files, const Stor
     return opened;
 }
 
-/// A readmitted disk makes all peers forget its other histories. Where the operator can choose a
-/// side, peers that have worked with two copies must go on ignoring each other until then.
+/// Records this boot in the guard. Booting a disk as readmitted makes all peers forget the disk's
+/// other histories, so a restored disk is readmitted only if the protocol merges histories.
+/// Otherwise, peers that have worked with different copies must keep ignoring each other until the
+/// operator chooses a side.
 void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Footing footing,
                      std::uint64_t id)
 {
@@ -68,7 +71,8 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
         : ForkResolution::Merge;
     if (settlement != ForkResolution::Merge) {
         known.erase(m_self);
-        // A log that has not gone on has taken nothing from the other copies that it has met.
+        // With ChooseLog, `unmark` accepts only a copy whose log has not advanced. Such a copy has
+        // taken no data from the peers that it has met, so it forgets their ancestries too.
         m_guard = faults::disk_guard::AncestryGuard(m_self,
                                                     settlement == ForkResolution::ChooseLog
                                                         ? faults::disk_guard::KnownAncestries()
@@ -113,8 +117,10 @@ std::string DiskGuard::checkPeer(const std::string& name, const Hello& hello)
     return why;
 }
 
-/// Of a peer that was last met under a release up to 0.5, only counts are known. Its next boot
-/// must have begun with those records, however often it has been started since.
+/// Returns why the peer's disk is older than its stored counters, or an empty string if it is not.
+/// This applies to a peer that last connected under a release up to 0.5, for which no ancestry is
+/// stored. The peer's next boot after that connection must have started with at least the counted
+/// records, however often the peer has restarted since.
 std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& hello,
                                           const faults::disk_guard::Ancestry& theirs) const
 {
@@ -156,7 +162,7 @@ void DiskGuard::onPeerConnected(const std::string& name, const Hello& hello)
 
 bool DiskGuard::setPeerDurable(NodeId id, std::uint64_t durable)
 {
-    // A full disk has its own alarm, and the peer's next report tries again.
+    // Ignore errors: a full disk has its own alarm, and the peer's next report retries the write.
     static_cast<void>(m_records->setDurable(id, durable));
     auto& peer = m_peers[id];
     if (m_guard.updateRecordCount(id, peer.boot, durable) || peer.fork) {
@@ -186,7 +192,8 @@ Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, Byte
     }
     auto sender = theirs.at(id).back();
     if (auto why = refusalFacts(m_guard.whyRefused(name, id, sender)); !why.empty()) {
-        // It took the Welcome for consent, so it cannot tell what it has written without this node.
+        // The boots in the peer's greeting may have shown no conflict. The peer then took the
+        // Welcome as acceptance of its data, and no longer knows what it wrote without this node.
         sender.keepNewest(bootsInGreeting);
         if (canDiverge && m_guard.whyRefused(name, id, sender).empty()) {
             why += fmt::format("; it has been started many times since, so {}", twoHistories);

@@ -11,7 +11,8 @@ namespace {
 
 constexpr const char* sameEnds = "is at both ends: expected two different ends of a link";
 
-/// The nodes that a cut or its end names.
+/// Returns the nodes that the fault names, such as the two ends of a link or the groups of a
+/// partition.
 std::vector<NodeId> namedNodes(const faults::network::NetworkFault& fault)
 {
     std::vector<NodeId> nodes;
@@ -68,7 +69,7 @@ void LinkFaults::setMembers(const std::vector<NodeId>& members)
     m_network.setMembers(members);
 }
 
-/// twice: what is wrong with a node that is named twice.
+/// Checks that the nodes are distinct members. `twice` is the error text for a duplicate node.
 Result<void> LinkFaults::checkMembers(const std::vector<NodeId>& nodes, const char* twice) const
 {
     std::set<NodeId> named;
@@ -83,7 +84,7 @@ Result<void> LinkFaults::checkMembers(const std::vector<NodeId>& nodes, const ch
     return {};
 }
 
-/// A rule without a name gets its number as its name.
+/// Validates a new message rule. A rule without a name gets its number as its name.
 Result<void> LinkFaults::validateRule(faults::network::AddRule& add)
 {
     constexpr std::size_t maxRules = 1000;
@@ -96,7 +97,7 @@ Result<void> LinkFaults::validateRule(faults::network::AddRule& add)
     if (!(add.rule.chance >= 0 && add.rule.chance <= 1) || add.rule.delay < Duration::zero()) {
         return fail("expected a chance from 0 to 1 and a delay that is not negative");
     }
-    constexpr std::size_t longestName = 2000; // each status has all names
+    constexpr std::size_t longestName = 2000; // every status includes the names of all rules
     if (add.name.size() > longestName || describe::asUtf8(add.name) != add.name) {
         return fail("expected a message rule's name of at most " + std::to_string(longestName)
                     + " bytes of UTF-8");
@@ -146,7 +147,8 @@ Result<std::vector<std::uint32_t>> LinkFaults::apply(const ChangeLink& change)
         return valid.error();
     }
     if (!change.from && !change.to) {
-        m_network.apply(faults::network::ResetNetwork{}); // it replaces the changes of single links
+        // A setting for the whole network replaces the earlier changes to single links.
+        m_network.apply(faults::network::ResetNetwork{});
         return change.reset ? std::vector<std::uint32_t>() : apply(all);
     }
     return change.reset
@@ -170,7 +172,7 @@ Duration LinkFaults::addedRoundTrip(NodeId peer) const
 {
     const auto mean = [](const faults::network::LinkModel& link) {
         const auto& latency = link.latency;
-        // The limit keeps sums from overflowing.
+        // The cap of 24 hours keeps sums of latencies from overflowing.
         return std::min<Duration>(latency.typical / 2 + std::max(latency.typical, latency.high) / 2,
                                   std::chrono::hours(24));
     };

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <utility>
 
-/// How a node boots, makes steps and stops. host_effects.cpp performs the effects of steps;
-/// requests/ admits requests; host_faults.cpp injects faults; host_rejoin.cpp guards a node
-/// that has lost data.
+/// This file boots a node, runs its steps and stops it. host_effects.cpp performs the effects of
+/// steps, requests/ admits requests, host_faults.cpp injects faults, and host_rejoin.cpp guards a
+/// node that has lost data.
 namespace lightcone::real::cluster {
 
 namespace {
@@ -19,7 +19,7 @@ constexpr std::uint64_t faultsPurpose = 1;
 // The last free bytes of the log are reserved for elections.
 constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
 
-// A timer that a rejoining node must not act on tries again after this time.
+// A timer that a rejoining node must not handle yet is postponed by this time.
 constexpr auto heldTimerPause = std::chrono::milliseconds(100);
 
 } // namespace
@@ -49,7 +49,7 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
         [this](const Error& error) { onDiskFailed(error); }, m_plan.quickCommit);
     m_committer->watchDiskSpace([this](const std::string& whyNone) {
         if (!checkFiles()) {
-            return; // The disk is not full.
+            return; // The write failed because files are gone, not because the disk is full.
         }
         m_alarm = whyNone;
         if (whyNone.empty()) {
@@ -114,7 +114,8 @@ NodeSnapshot Host::snapshot() const
 
 Instant Host::readClock()
 {
-    // In this order, a stop between the two readings is noticed at once.
+    // Read the wall clock first. If the process is paused between the two readings, `gap` then
+    // includes the pause.
     auto wall = wallNow();
     const auto now = steadyNow();
     const auto gap = now - m_now;
@@ -128,7 +129,7 @@ Instant Host::readClock()
     m_now = now;
     m_wall = wall;
     if (stoodStill) {
-        m_paused = true; // for a checkpoint between the two entries
+        m_paused = true; // a checkpoint between the two entries must show the node as paused
         append(LifeChanged{LifeChange::Resumed, {}}, m_clock.tick(m_wall));
         m_paused = false;
         m_log(LogLevel::Info, "process pause", {{"for", toText(gap)}});
@@ -136,7 +137,8 @@ Instant Host::readClock()
     return now;
 }
 
-/// Tells an idle node from one that stands still.
+/// Reads the clock periodically, so that readClock() does not mistake an idle node for a process
+/// pause.
 void Host::readClockRegularly()
 {
     if (m_plan.minStandstill == Duration::zero() || m_over) {
@@ -162,7 +164,7 @@ std::uint64_t Host::append(Input what, HybridTime time)
     return m_inputLog.append(std::move(what), time, m_local.local(m_now));
 }
 
-/// Records the input first, then makes the step, then performs its effects.
+/// Appends the input to the input log, calls the protocol's handler, and performs the effects.
 template <class Handler>
 void Host::step(Input what, HybridTime time, Handler handler)
 {
@@ -195,7 +197,7 @@ void Host::start()
     m_effects.clear();
     m_node->onStart(node::Moment{now, m_dice}, *disk, m_effects);
     m_roles.begin(*m_node);
-    // A long boot is no standstill.
+    // Refresh the clock readings, so that a long boot is not mistaken for a process pause.
     m_wall = wallNow();
     m_now = steadyNow();
     readClockRegularly();
@@ -286,7 +288,8 @@ void Host::onContactChanged(NodeId peer, bool up, const std::string& why)
     }
 }
 
-/// A protocol with a timer named "leaderLost" learns that the connection to its leader has closed.
+/// Arms the protocol's timer "leaderLost", if it has one, when the closed connection is the one to
+/// the node's leader.
 void Host::notifyIfLeaderLost(NodeId lost)
 {
     const auto& timers = m_plan.protocol->card().timers;
@@ -296,7 +299,8 @@ void Host::notifyIfLeaderLost(NodeId lost)
     }
     const auto leader = m_node->field("leader");
     if (leader.exists() && leader.kind() == describe::ShapeKind::Node && leader.asNode() == lost) {
-        // Its last messages come on another connection, and would make it look alive again.
+        // Wait briefly. The leader's last messages arrive on another connection, and would make the
+        // leader look alive again.
         constexpr auto lastMessages = std::chrono::milliseconds(3);
         m_timers.arm({static_cast<std::uint16_t>(timer - timers.begin()), 0},
                      steadyNow() + lastMessages);
@@ -316,11 +320,12 @@ void Host::onSynced(std::uint64_t upTo)
         return;
     }
     if (m_paused) {
-        // A paused process does not notice that its disk has finished.
+        // A paused process must not see the completed sync, so resume() handles it.
         m_syncedWhilePaused = upTo;
         return;
     }
-    const auto time = tick(); // A commit on this thread may have been a standstill.
+    // Read the clock first: a slow commit on this thread may have to be logged as a process pause.
+    const auto time = tick();
     const auto before = m_committer->written() - m_unsynced.size();
     const auto count = std::min<std::uint64_t>(upTo - before, m_unsynced.size());
     m_unsynced.erase(m_unsynced.begin(), m_unsynced.begin() + static_cast<std::ptrdiff_t>(count));
@@ -335,10 +340,12 @@ void Host::onDiskFailed(const Error& error)
     if (m_over) {
         return;
     }
-    // Messages that waited for the disk must never leave.
+    // Messages that were waiting for the failed writes must never be sent.
     m_outbox.clear();
     if (!checkFiles()) {
-        return; // A restart would begin without the data, and its memory may be the last copy.
+        // The files are gone, so keep running. The node's memory may hold the last copy of the
+        // data, and a restart would lose it.
+        return;
     }
     stop(error.text());
     if (onFailed) {
@@ -352,7 +359,8 @@ void Host::scheduleWake()
     if (!m_delayed.empty() && (!due || m_delayed.begin()->first < *due)) {
         due = m_delayed.begin()->first;
     }
-    // An earlier timer stays armed: when it fires, it checks again and waits for the rest.
+    // If the timer is already armed for an earlier time, leave it. onWake() then schedules the next
+    // wake-up.
     if (!due || m_over || m_paused || (m_timerAt && *m_timerAt <= *due)) {
         return;
     }
@@ -370,8 +378,8 @@ void Host::scheduleWake()
 void Host::onWake()
 {
     const auto now = steadyNow();
-    // Timers that are armed for now during this loop wait for the next turn, so that other work
-    // gets done.
+    // `now` is read only once. So timers that this loop arms wait for the next turn of the event
+    // loop, and cannot starve other work.
     while (!m_over && !m_paused) {
         const auto due = m_timers.nextDue();
         const bool delayedFirst = !m_delayed.empty() && m_delayed.begin()->first <= now

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <utility>
 
-/// Performs the effects of a step: writes and timers first, then messages and replies as soon as
-/// they may leave.
+/// This file performs the effects of a step: writes and timers first, then messages and replies as
+/// soon as they may be sent.
 namespace lightcone::real::cluster {
 
 namespace {
@@ -34,9 +34,10 @@ node::Answer encodeAnswer(node::Answer answer, const node::Payload& body, Bytes&
 
 void Host::performEffects(std::uint64_t step)
 {
-    std::optional<Instant> now; // Most steps arm no timer, and need not read the clock.
-    // Writes and timers come first. A message that is lost on the way out is recorded in the input
-    // log, which must happen after the step.
+    // Read the clock lazily, because most steps arm no timer.
+    std::optional<Instant> now;
+    // Perform writes and timers before messages. Sending can drop a message and record that in the
+    // input log. That entry can trigger a checkpoint, which must include the whole step.
     for (const auto& effect : m_effects) {
         if (const auto* arm = std::get_if<node::Arm>(&effect)) {
             m_timers.arm(arm->timer,
@@ -52,8 +53,8 @@ void Host::performEffects(std::uint64_t step)
     scheduleWake();
     const auto barrier = m_committer->forced();
     std::uint32_t index = 0;
-    // When a queue is full, further steps can follow from here, so the effects must stay unchanged
-    // until now.
+    // Sending can trigger further steps when a queue is full. So m_effects must not change before
+    // this point.
     for (auto& effect : m_effects) {
         if (auto* send = std::get_if<node::Send>(&effect)) {
             sendWhenDurable({barrier,
@@ -71,7 +72,8 @@ void Host::performEffects(std::uint64_t step)
     }
 }
 
-/// The durability rule: nothing leaves before the writes that it may depend on are durable.
+/// Enforces the durability rule: a message or reply is sent only after the writes that it may
+/// depend on are durable. Messages marked AtOnce are exempt.
 void Host::sendWhenDurable(OutgoingMessage outgoing, node::Leaves leaves)
 {
     const bool isFree = m_outbox.empty() && m_committer->synced() >= outgoing.barrier;
@@ -88,7 +90,9 @@ void Host::sendWhenDurable(OutgoingMessage outgoing, node::Leaves leaves)
 void Host::flushOutbox()
 {
     const auto durable = m_committer->synced();
-    // Without this, a copy of the disk from before these writes would look like a crash to a peer.
+    // Report the new durable count to peers that got a message before its writes were durable.
+    // Otherwise they would mistake a restored copy of the disk from before those writes for an
+    // ordinary crash.
     for (auto& [peer, write] : m_sentAhead) {
         if (write != 0) {
             m_sender->confirmWrites(peer);
@@ -191,9 +195,10 @@ void Host::sendResponse(const OutgoingMessage& outgoing)
 {
     m_admission.recordReply(m_now, outgoing.request, outgoing.answer);
     if (outgoing.answer == node::Answer::Done && !m_fence.admitsReply(node(), outgoing.request)) {
-        return; // A refusal would deny that the request was executed.
+        return; // Send nothing. A refusal would wrongly say that the request was not executed.
     }
-    // Update the witness first, so that the next boot notices if an acknowledged write is lost.
+    // Update the witness file first, so that the next boot detects the loss of an acknowledged
+    // write.
     m_committer->updateWitness();
     const auto once = m_responseHandlers.find(outgoing.request);
     if (once != m_responseHandlers.end()) {

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-/// How an operator injects faults into a node.
+/// This file applies the faults that an operator injects into a node.
 namespace lightcone::real::cluster {
 
 Result<void> Host::checkIsSelf(NodeId node) const
@@ -23,7 +23,8 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
     if (m_stored) {
         return fail("the node replaces a lost one, and waits for its peers before it boots");
     }
-    // The input log records a fault before its consequences, and only if it can be injected.
+    // apply() calls `tell` after it has validated the fault and before the fault takes effect. So
+    // the input log has only valid faults, each before its consequences.
     FaultInForce reported{.line = line, .by = by};
     const OnApplied tell = [&] {
         reported.entry = static_cast<std::int64_t>(append(FaultInjected{by, line}, tick()));
@@ -102,8 +103,8 @@ Result<void> Host::apply(const faults::network::Resume& resumed, const OnApplied
     return {};
 }
 
-/// After a pause the waiting events happen now: first the disk's answers, then requests, then
-/// timers. Messages have waited in their sockets.
+/// Ends a pause and handles the events that were held back: first completed syncs, then requests,
+/// then timers. Messages from peers have waited in their sockets.
 void Host::resume()
 {
     append(LifeChanged{LifeChange::Resumed, {}}, tick());

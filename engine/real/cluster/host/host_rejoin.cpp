@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-/// How a host guards a node that has lost data or files, or that has data which its leader lacks.
-/// It holds inputs back before the input log records them, so explorers repeat the same steps.
+/// This file guards a node that has lost data or files, or that has data which its leader lacks.
+/// The host holds inputs back before the input log records them, so explorers replay the same
+/// steps.
 namespace lightcone::real::cluster {
 
 void Host::beginRejoin(node::Rejoin& rejoin)
@@ -40,7 +41,8 @@ bool Host::checkFiles()
     const auto inPlace = m_committer->checkFiles();
     if (!inPlace) {
         m_whyFilesAreLost = inPlace.error().text();
-        m_alarm.clear(); // so that the others take writes
+        // Stop reporting a full disk, so that the other nodes accept writes again.
+        m_alarm.clear();
         withdraw();
         m_log(LogLevel::Error, "stopped participating", {{"why", m_whyFilesAreLost}});
     }

@@ -74,7 +74,8 @@ std::uint64_t InputLog::append(Input what, HybridTime time, Instant now)
     return m_last;
 }
 
-/// Drops the oldest entries beyond the limit, and keeps a new snapshot when the last one is old.
+/// Starts a new block. Also takes a checkpoint if one is due, and drops the oldest entries beyond
+/// the size limit.
 void InputLog::beginBlock()
 {
     const bool large = m_last != 0 && storedBytes() > m_limits.largeState;
@@ -83,12 +84,12 @@ void InputLog::beginBlock()
         m_sinceCheckpoint = 0;
     }
     Block block;
-    // Entries older than the oldest checkpoint still help explorers that return. Entries after the
-    // newest checkpoint stay for new explorers, unless the state is large.
+    // Entries before the oldest checkpoint are still useful to explorers that reconnect. Entries
+    // after the newest checkpoint are kept for new explorers, unless the state is large.
     while (m_size > m_limits.bytes && (large || m_checkpoints.size() > 1)) {
         m_size -= m_blocks.front().bytes.size();
         if (m_blocks.front().bytes.capacity() <= 2 * m_limits.block) {
-            block = std::move(m_blocks.front()); // Its memory is used again.
+            block = std::move(m_blocks.front()); // reuse the block's memory
         }
         m_blocks.pop_front();
         const auto oldest = this->oldest();
@@ -137,7 +138,8 @@ Checkpoint UnencodedCheckpoint::encode(std::span<const std::string> withoutField
 
 UnencodedCheckpoint InputLog::oldestState() const
 {
-    // The entry of a boot has the whole disk, which may not fit into a frame.
+    // For a large state, return the current state. An older checkpoint may be followed by a boot
+    // entry, which contains the whole disk and may not fit into a frame.
     return m_checkpoints.empty() || storedBytes() > m_limits.largeState ? state()
                                                                         : m_checkpoints.front();
 }
@@ -161,7 +163,8 @@ EncodedEntries InputLog::read(std::uint64_t from, std::size_t maxBytes) const
         const auto skip = std::max(from, block->first) - block->first;
         const auto begin = skip == 0 ? 0 : block->ends[skip - 1];
         const auto room = maxBytes - std::min(maxBytes, interval.entries.size());
-        // At least one entry, or a large one would block a reader forever.
+        // Return at least one entry. Otherwise an entry above `maxBytes` would block the reader
+        // forever.
         auto end = std::ranges::upper_bound(block->ends, begin + room) - block->ends.begin();
         if (std::cmp_less_equal(end, skip)) {
             if (interval.count != 0) {

@@ -61,7 +61,8 @@ private:
         std::string text{}; ///< the request, then the response
     };
 
-    /// The deadline's handler ends every exchange: a finished one cancels its timer.
+    /// Serves one request. The deadline's handler always closes the socket: a finished exchange
+    /// triggers the handler early by cancelling the timer.
     void serve(Tcp::socket socket)
     {
         ++m_open;

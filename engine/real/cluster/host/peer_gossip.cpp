@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// Far more than any cluster has members.
+/// This limit is far above the number of members of any cluster.
 constexpr std::size_t maxReplacedDisks = 4096;
 
 std::uint64_t hashOfParameterText(const std::string& text)
@@ -46,7 +46,8 @@ PeerGossip::PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored,
     }
 }
 
-/// Each release ignores Digests of the method 0.
+/// If there are no digests, Digests with the method 0 fill their position. All releases ignore that
+/// method.
 Bytes PeerGossip::appendTo(Bytes digests) const
 {
     return (digests.empty() ? describe::toBytes(Digests{0}) : std::move(digests))
@@ -57,7 +58,7 @@ std::vector<NodeId> PeerGossip::onPeerConnected(const Hello& hello)
 {
     m_peers.erase(hello.from);
     if (!hello.origin) {
-        setListener(hello.from, false); // Its release sends no DataReport.
+        setListener(hello.from, false); // the peer's release sends no DataReport
     }
     if (hello.belongs.folder.empty()) {
         return {};
@@ -139,7 +140,9 @@ std::map<NodeId, Host::Distrust> PeerGossip::distrusted() const
         if (!whyIgnored(id).empty()) {
             peers[id] = Host::Distrust::Messages;
         } else if (peer.update && !knowsThisDisk(*peer.update)) {
-            peers[id] = Host::Distrust::Votes; // They are meant for the old disk.
+            // The peer does not know of this node's new disk yet, so its votes are meant for the
+            // old disk.
+            peers[id] = Host::Distrust::Votes;
         }
     }
     return peers;

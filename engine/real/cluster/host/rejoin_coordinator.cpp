@@ -48,7 +48,8 @@ RejoinCoordinator::open(Filesystem& files, const Storage& storage, const node::S
     const bool isReplaced = coordinator->m_declared != 0;
     const bool mayBeAdded =
         supportsMembershipChanges(storage.protocol().card()) && setup.member(self)->spare;
-    // A new spare has no footing yet, and neither has a replacement that release 0.2 prepared.
+    // Two kinds of empty directory have no stored footing at their first boot: that of a new spare,
+    // and a replacement that release 0.2 prepared.
     if (!*stored && (isReplaced || mayBeAdded) && storage.incarnation() == 1
         && !coordinator->storeFooting(node::Footing::Blank)) {
         return fail(coordinator->m_storeError);
@@ -137,8 +138,10 @@ std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name
 
 void RejoinCoordinator::onPeerConnected(const Hello& hello)
 {
-    m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
-    // Both nodes have accepted each other, and learn each other's boots from here on.
+    // The peer's earlier position may describe a disk that it no longer has.
+    m_peers.byNode.erase(hello.from);
+    // Both nodes have now accepted each other and will exchange their boots, so this node counts as
+    // having worked with a peer.
     if (choosesReplica()) {
         recordAbsentPeers();
     }
@@ -155,7 +158,9 @@ void RejoinCoordinator::setPeerDurable(NodeId peer, std::uint64_t durable)
     if (m_guard->setPeerDurable(peer, durable)) {
         applyReplacements({});
     }
-    // Otherwise a peer that has heard less would accept an older copy, and be ignored for it.
+    // When a peer's connection ends, send the peer's last record count to the other peers.
+    // Otherwise a node that knows a lower count would accept an older copy of the peer's disk, and
+    // the better informed nodes would then ignore that node.
     if (durable != 0) {
         m_heardPeers.insert(peer);
     } else if (m_heardPeers.erase(peer) != 0) {
@@ -172,7 +177,7 @@ void RejoinCoordinator::acceptedBy(NodeId peer)
 {
     m_acceptingPeers.insert(peer);
     if (std::erase_if(m_footing.without, [&](auto& each) { return each.peer == peer; }) != 0) {
-        // A full disk has its own alarm, and this boot remembers the list.
+        // Ignore errors: a full disk has its own alarm, and the list stays in memory for this boot.
         static_cast<void>(store(m_footing));
     }
     if (!choosesReplica()) {
@@ -180,8 +185,9 @@ void RejoinCoordinator::acceptedBy(NodeId peer)
     }
 }
 
-/// Records which members have not accepted this data when the node begins to work with a peer.
-/// Older copies accept each other, and write on until one of those members refuses them.
+/// Records which members have not yet accepted this node's data when the node first works with a
+/// peer. Nodes that were restored from older copies accept each other, and keep writing until one
+/// of the recorded members refuses them.
 void RejoinCoordinator::recordAbsentPeers()
 {
     if (std::exchange(m_hasWorkedWithPeer, true) || m_footing.footing != node::Footing::Whole) {
@@ -240,7 +246,8 @@ Result<BytesView> RejoinCoordinator::handleDataReport(NodeId peer, BytesView dat
                       [](const auto& each) { return each.second.footing != node::Footing::Blank; });
     }
     const auto rest = dataReport.substr(reader.position());
-    // What a blank peer knows of another lineage is void as soon as it joins this one.
+    // Ignore the disks that a blank peer of another lineage reports. The peer discards that
+    // knowledge when it joins this lineage.
     const auto disks = lineage == m_footing.lineage ? PeerGossip::remainderOf(rest) : BytesView();
     if (const auto heard = handleKnownDisks(peer, disks, position); !heard) {
         return heard.error();
@@ -279,7 +286,8 @@ Result<void> RejoinCoordinator::handleKnownDisks(NodeId peer, BytesView disks,
     return {};
 }
 
-/// A full disk has its own alarm, and retry() comes back to this.
+/// Stores the known boots. Errors are ignored: a full disk has its own alarm, and retry() tries
+/// again.
 void RejoinCoordinator::storeBoots()
 {
     if (!m_guard->isStored() && m_host->checkFiles()) {
@@ -305,7 +313,8 @@ void RejoinCoordinator::applyReplacements(const std::vector<NodeId>& replaced)
     }
 }
 
-/// A full disk has its own alarm. Until the news is stored, this node is no witness.
+/// Stores the news of replaced disks, and returns true if all of it is stored. Until then, this
+/// node does not count as a witness of a replacement. A full disk has its own alarm.
 bool RejoinCoordinator::storeDiskUpdates()
 {
     const auto* disks = m_gossip.unstored();
@@ -334,7 +343,8 @@ void RejoinCoordinator::advance()
     const bool isOver = footing == node::Footing::Founder
         ? m_rescue->isFounded(m_host->node(), m_peers)
         : footing != node::Footing::Whole && m_hasCaughtUp;
-    // The old disk may have been a witness of another replacement.
+    // Store the news of replaced disks before the rejoin ends. This node's old disk may have been a
+    // witness of another member's replacement, and the new disk must take over that role.
     if (isOver && storeDiskUpdates() && storeFooting(node::Footing::Whole)) {
         m_host->endRejoin();
         m_log(LogLevel::Info,
@@ -354,7 +364,8 @@ void RejoinCoordinator::tryToBoot()
     }
     m_opening = m_rejoin->open(m_host->node());
     const bool wasBlank = origin().blank;
-    // The lineage is on disk before any data of it.
+    // A blank node stores its lineage, which is part of the footing, before it writes any data of
+    // that lineage.
     if (!m_opening.waitsFor.empty() || (wasBlank && !storeFooting(node::Footing::CatchingUp))) {
         return;
     }
@@ -382,7 +393,8 @@ void RejoinCoordinator::tryToBootNewSpare()
     onReportChanged();
 }
 
-/// If the node's files are gone, the directory of that name may be another node's.
+/// Writes the footing, unless the node's files are gone. In that case the directory's path may
+/// belong to another node by now.
 Result<void> RejoinCoordinator::store(const FolderFooting& footing)
 {
     return m_host == nullptr || m_host->checkFiles() ? saveFooting(*m_files, m_directory, footing)
@@ -399,7 +411,8 @@ bool RejoinCoordinator::storeFooting(node::Footing footing)
     return kept.has_value();
 }
 
-/// The mark stays, because after a restart the node would not know what it had committed.
+/// Also marks the directory as outdated. The mark is needed because a restarted node would no
+/// longer know what it had committed.
 void RejoinCoordinator::withdraw(const std::string& why)
 {
     if (!m_whyWithdrawn.empty() || !m_host->checkFiles()) {

@@ -16,11 +16,13 @@ namespace {
 
 constexpr std::size_t maxDigests = 16;
 
-// Under load a node takes a digest after this time, or after this many times the cost of one.
+// Under load, the interval between digests is the longer of this time and this multiple of the time
+// that one digest takes.
 constexpr Duration betweenDigests = std::chrono::seconds(1);
 constexpr int costsBetweenDigests = 50;
 
-// It rests at least this many times the cost, also if the load changes suddenly.
+// After a digest, the node waits about this multiple of the digest's cost before it starts another,
+// even if the load changes suddenly.
 constexpr int costsOfRest = 20;
 
 std::uint64_t hashOfEntries(const kv::Entries& entries)
@@ -69,7 +71,8 @@ void ReplicaCheck::afterStep(const node::Node& node)
     }
 }
 
-/// Returns false if the log has dropped or replaced entries that the copy needs.
+/// Applies the log entries up to `index` to the copy of the store. Returns false if the log has
+/// dropped or replaced entries that the copy needs.
 bool ReplicaCheck::advanceCopy(const node::Node& node, std::uint64_t index)
 {
     auto& copy = *m_copy;
@@ -115,7 +118,8 @@ void ReplicaCheck::tick(const node::Node& node, Duration interval)
     if (!m_copy) {
         updateTargetIndex();
     }
-    // A leader may have removed the end of the log.
+    // A leader may have truncated this node's log, so lower the index from which equal hashes
+    // count.
     const auto last = node::rescueOf(*m_protocol).positionOf(node, false).last;
     for (auto& [id, peer] : m_peers) {
         peer.from = std::min(peer.from, last);
@@ -133,8 +137,9 @@ bool ReplicaCheck::mayHash() const
     return !m_hashing.valid() && steadyNow() >= m_restsUntil;
 }
 
-/// Copies of a store share their entries, so another thread can read one while the node goes on.
-/// If the system has no thread for it, collectHash() does the work.
+/// Hashes the copy on another thread. Copies of a store share their entries, so that thread can
+/// read the copy while the node keeps running. If no thread can be started, collectHash() computes
+/// the hash.
 void ReplicaCheck::beginHash(StoreCopy copy)
 {
     m_hashing = std::async(
@@ -153,7 +158,8 @@ void ReplicaCheck::collectHash()
         return;
     }
     const auto [digest, took] = m_hashing.get();
-    // One slow measurement may be time that the system gave to other threads.
+    // Limit how fast the estimate grows. One slow measurement may only mean that the thread was
+    // descheduled.
     m_cost = std::min(took, 2 * m_cost + betweenDigests / costsBetweenDigests);
     m_restsUntil = steadyNow() + costsOfRest * m_cost - betweenDigests / 4;
     auto& newest = m_digests.newest;
@@ -176,7 +182,8 @@ Bytes ReplicaCheck::digests() const
     return m_digests.newest.empty() ? Bytes() : describe::toBytes(m_digests);
 }
 
-/// Two histories have a common beginning. So equal hashes count only from the end of the log on.
+/// Records where this node's log ends. Equal hashes count only from that index on, because two
+/// diverged histories still share a prefix.
 void ReplicaCheck::onPeerConnected(NodeId peer, const node::Node& node)
 {
     m_peers[peer] = {.from = node::rescueOf(*m_protocol).positionOf(node, false).last};
@@ -240,7 +247,8 @@ std::string ReplicaCheck::whyOutvoted(const node::Node& node) const
 void ReplicaCheck::addTo(NodeStatus& status, const node::Node& node) const
 {
     using Kind = node::Replica::Kind;
-    // The rules for lost disks show that the protocol's author has thought of copies.
+    // Assume that the protocol may replicate data, unless it has rules for lost disks and still
+    // declares no applied index. Those rules show that the author has considered replicas.
     const bool mayHaveCopies = dynamic_cast<const node::Rescuable*>(m_protocol) == nullptr
         || m_protocol->card().state->fieldWith(describe::Facet::Applied);
     const auto kind = m_replicated != nullptr ? m_replicated->replicaOf(node).kind

@@ -26,7 +26,7 @@ Result<void> addMember(const node::Protocol& protocol, Membership& all, const Me
             return address.error();
         }
     }
-    // If the configuration names the member too, its addresses win.
+    // If the configuration already lists the member, keep the configured addresses.
     if (all.setup->member(member.id) == nullptr) {
         auto setup = withOneMoreSpare(protocol, all.setup->parameters);
         if (!setup) {

@@ -82,7 +82,7 @@ boost::json::value fieldJson(const std::vector<trace::Symptom>& field)
     return conditionsJson(field);
 }
 
-/// A series for each condition, for as long as it lasts.
+/// Returns one Prometheus series for each condition that is currently active.
 std::string conditionMetrics(const NodeStatus& status)
 {
     auto all = status.conditions;

@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 
 std::int64_t numberIn(const describe::Value& value)
 {
-    // A ballot begins with its round.
+    // For a compound value such as a ballot, use the first field, which is the round.
     const auto& first =
         value.exists() && !value.children().empty() ? value.children().front() : value;
     return first.exists() && first.isNumber() ? static_cast<std::int64_t>(first.asReal()) : -1;
@@ -74,7 +74,8 @@ void addHostStatus(const Host& host, NodeStatus& status)
         addCondition(status,
                      {pausedCondition, "", "", "an operator has paused the node",
                       trace::Symptom::Level::Warning});
-        // Releases up to 0.4 read only these, and would call a paused leader healthy.
+        // Also list the pause as an alarm. Releases up to 0.4 read only `alarms`, and would show a
+        // paused leader as healthy.
         status.alarms.push_back(status.conditions.back().text);
     }
     if (host.isOverloaded()) {

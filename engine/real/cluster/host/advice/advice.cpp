@@ -9,8 +9,10 @@
 namespace lightcone::real::cluster {
 namespace {
 
-/// Members that serve have all acknowledged writes of their history. Otherwise even an older copy
-/// may be the only one with a write.
+/// Returns the advice to replace the member, ending in "otherwise", or an empty string if the
+/// member cannot be replaced. Replacing is safe only while the other members serve clients, because
+/// they then have all acknowledged writes of their history. If they do not, even an outdated
+/// directory may hold the only copy of a write.
 std::string replacementOr(const RepairAbilities& can)
 {
     if (!can.canReplace) {

@@ -55,7 +55,8 @@ void CardAlarms::tick(const node::Node& node, Instant now)
                                std::chrono::seconds(5));
 }
 
-/// A row raises one alarm, about the first of its cases that has lasted long enough.
+/// Evaluates one alarm rule of the card. A rule raises at most one alarm, for the first match that
+/// has lasted for at least `row.after`.
 void CardAlarms::evaluateRule(AlarmRule& row, const node::Node& node, Instant now)
 {
     const auto& card = row.card;

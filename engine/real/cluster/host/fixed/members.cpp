@@ -11,8 +11,9 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// Whether a directory of an earlier release has met so many other members that these could have
-/// formed a majority without any majority of the configured voters.
+/// Returns true if a directory of an earlier release has met so many unconfigured members that the
+/// old cluster had a majority which is disjoint from a majority of the configured voters. For
+/// example, three voters are configured, but the directory has met two more members.
 bool hasMetAnotherMajority(const FolderMembers& requested, const node::Setup& setup,
                            const Roster& roster, const std::vector<NodeId>& met)
 {

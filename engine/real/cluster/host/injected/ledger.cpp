@@ -9,7 +9,8 @@
 
 namespace lightcone::real::cluster {
 
-/// Fills the row of a new fault, and takes what it sets from the older rows.
+/// Fills in the ledger row of a new fault, and removes the settings that the fault overrides from
+/// older rows.
 struct FaultLedger::FaultRecorder
 {
     using Kind = Setting::Kind;
@@ -30,7 +31,8 @@ struct FaultLedger::FaultRecorder
         }
     }
 
-    /// A node does not hear how the links between others go on.
+    /// Records a link setting, unless the link is between two other nodes. This node would not be
+    /// told when such a setting ends.
     void setLink(const Setting& setting, bool oneWay, bool harms)
     {
         if (!setting.from || setting.from == ledger.m_self || setting.to == ledger.m_self) {
@@ -87,7 +89,8 @@ struct FaultLedger::FaultRecorder
 
     void operator()(const AdjustLink& link)
     {
-        // A link's own zero still differs from the network's setting, but it harms nobody.
+        // Zero latency or loss on one link may differ from the setting of the whole network, but is
+        // harmless and so is not listed as a fault.
         if (link.latency) {
             setLink({Kind::Latency, link.from, link.to}, link.oneWay,
                     *link.latency + link.jitter > Duration::zero());
@@ -135,7 +138,7 @@ struct FaultLedger::FaultRecorder
 void FaultLedger::recordFault(const Fault& fault, FaultInForce reported,
                               const faults::network::Network& network, const node::Setup& setup)
 {
-    constexpr std::size_t longestLine = 2000; // all of them must fit into the frame of a status
+    constexpr std::size_t longestLine = 2000; // all lines must fit into one status frame
     reported.line = printable(
         reported.line.empty() ? "a fault without a line"
                               : describe::asUtf8(describe::utf8Prefix(reported.line, longestLine)));
@@ -167,7 +170,8 @@ FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
     for (const auto& row : m_activeFaults) {
         for (const auto& [kind, from, to] : row.settings) {
             const bool isBoth = std::ranges::count(row.settings, Setting{kind, to, from}) > 0;
-            // Both ends must write the same line, so that observers see one act.
+            // Both ends of the link must log the same line, so that explorers show one action. So a
+            // two-way cut is healed once, starting from the lower id.
             if (row.reported.line == line && kind == Setting::Kind::Cut && (!isBoth || from < to)
                 && setup.member(from) != nullptr && setup.member(to) != nullptr) {
                 const faults::network::Heal heal{

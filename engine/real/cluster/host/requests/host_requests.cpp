@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-/// What happens to a request before its step: the host admits, sheds, redirects or refuses it.
+/// This file handles a request before its step: the host admits, sheds, redirects or refuses it.
 namespace lightcone::real::cluster {
 
 namespace {
@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t maxQueuedRequests = 1024;
 constexpr std::size_t maxResponseHandlers = 4096;
 
-// A protocol passes a request on to other nodes, and its message must fit into a frame.
+// A protocol may forward a request to other nodes, and that message must still fit into a frame.
 constexpr std::size_t maxRequestBytes = LinkSettings{}.maxFrameBytes - 4096;
 
 } // namespace
@@ -31,7 +31,9 @@ std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) co
     }
     const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
     const bool writes = card == nullptr || !card->readOnly;
-    // The others can remove a full member without it. A full follower sends the operator on.
+    // These two requests help to get rid of a member with a full disk, and the other members can
+    // execute them without it. So refuse them only on a leader whose own log is full. A follower
+    // with a full log redirects the operator to the leader.
     const bool frees =
         card != nullptr && (card->name == "removeServer" || card->name == "transferLeadership");
     if (frees && !(report().logFull && m_roles.leads(node()))) {
@@ -87,7 +89,9 @@ Result<void> Host::handleRequest(RequestId id, BytesView body,
         why = whyRefused(*request->body, body.size());
     }
     if (causeOfRefusal(why) == RefusalCause::DiskFull && m_admission.hasStarted(id)) {
-        m_requesters[id.client] = asker; // A refusal would be false, and a reply may still come.
+        // An earlier attempt is already being executed. A refusal would be wrong, so wait for that
+        // attempt's reply.
+        m_requesters[id.client] = asker;
         pruneRequesters();
         return {};
     }
@@ -119,7 +123,7 @@ Result<void> Host::submitOrQueue(RequestId id, BytesView body,
         return fail("the node is paused, and " + std::to_string(maxQueuedRequests)
                     + " requests wait already");
     }
-    // A protocol may never answer a request, so the oldest waiting requests are dropped.
+    // A protocol may never reply to a request, so the oldest handlers are dropped beyond the limit.
     m_responseHandlers[id] = std::move(answered);
     m_handlerOrder.push_back(id);
     while (!m_handlerOrder.empty()
@@ -136,8 +140,9 @@ Result<void> Host::submitOrQueue(RequestId id, BytesView body,
     return {};
 }
 
-/// The wire carries only the deadline. A client with a later deadline than the default is assumed
-/// to wait longer for each attempt too.
+/// Describes the request for admission control. The wire carries the client's deadline, but not its
+/// timeout per attempt. So a client with a longer deadline than the default is assumed to have a
+/// proportionally longer timeout.
 node::AdmissionControl::Arrival Host::arrivalOf(const IncomingRequest& request) const
 {
     constexpr auto timeoutsInDeadline =
@@ -152,11 +157,13 @@ node::AdmissionControl::Arrival Host::arrivalOf(const IncomingRequest& request) 
             .queueDelay = request.queueDelay};
 }
 
-/// A shed request gets no reply: another node may have taken an earlier attempt, so a refusal could
-/// be false. Operators must be able to change an overloaded cluster, so their requests only expire.
+/// Executes or sheds the request. A shed request gets no reply, because another node may have
+/// accepted an earlier attempt, and a refusal would then be wrong. Operator requests are dropped
+/// only after their deadline, so that operators can reconfigure an overloaded cluster.
 void Host::offerRequest(IncomingRequest request)
 {
-    // A request also expires while the node is paused, which is no overload.
+    // An expired request does not raise the overload alarm, because requests also expire while the
+    // node is paused.
     if (request.deadline.hasPassed(m_now)) {
         recordDeclined(std::move(request), node::Answer::Unknown);
         return;
@@ -195,7 +202,8 @@ void Host::executeRequest(IncomingRequest request)
     if (m_over) {
         return;
     }
-    // Work that needs an ignored member could not end, and would keep both from changing back.
+    // Redirect a write that needs a member whose messages this node ignores. The write could never
+    // finish, and the unfinished work would keep both nodes from changing back.
     const auto isNeeded = [&](const auto& peer) {
         const auto* card = node::cardOfRequest(m_plan.protocol->card(), *request.body);
         return peer.second == Distrust::Messages && card != nullptr && !card->readOnly
@@ -206,7 +214,8 @@ void Host::executeRequest(IncomingRequest request)
         decline(std::move(request), node::Answer::Redirected);
     } else if (m_fence.admitsRequest(node(), request.id, *request.body)) {
         stepOnRequest(std::move(request));
-    } else if (m_roles.leads(node())) { // Only the leader is sure that the restore has not ended.
+    } else if (m_roles.leads(node())) {
+        // Only the leader can be sure that the restore is still unfinished.
         decline(std::move(request), node::Answer::Refused, whyRestoreIsUnfinished());
     } else {
         decline(std::move(request), node::Answer::Redirected);
@@ -225,9 +234,11 @@ void Host::recordDeclined(IncomingRequest request, node::Answer answer, std::str
     m_counters.refused += answer == node::Answer::Refused ? 1 : 0;
     m_counters.shed += answer == node::Answer::Unknown ? 1 : 0;
     if (m_over || !m_node) {
-        return; // An input log begins with the boot.
+        return; // The input log must begin with the boot, so nothing is recorded before it.
     }
-    if (request.encoded.size() > maxRequestBytes) { // The entry must fit into a frame.
+    // The log entry must fit into a frame, so an oversized request is recorded as a default request
+    // of the same type.
+    if (request.encoded.size() > maxRequestBytes) {
         request.encoded.clear();
         ByteWriter(request.encoded).varint(request.body->tag());
         const auto* card = node::cardOfRequest(m_plan.protocol->card(), *request.body);

@@ -16,7 +16,7 @@ using describe::Layout;
 using describe::ShapeKind;
 using describe::Value;
 
-/// Describes a range of the parts that it gets.
+/// Collects abridged values of the parts whose index is in [first, end).
 struct PartRange final : describe::PartReader
 {
     std::size_t first = 0;
@@ -59,7 +59,8 @@ Value elementsOf(const Layout& layout, const void* container, std::size_t first,
     return Value::list(describe::shapeOf(layout), std::move(range.values));
 }
 
-/// A power of two, so that neighbouring states keep the same elements.
+/// Returns how many of the container's elements to keep. The count is a power of two, so that
+/// consecutive states of similar size keep the same elements.
 std::size_t keptElements(const Layout& layout, const void* container)
 {
     constexpr std::size_t maxBytes = std::size_t{256} << 10;

@@ -7,7 +7,8 @@
 #include <algorithm>
 #include <utility>
 
-/// What people do to the live cluster: requests, faults and their consequences.
+/// This file records the actions of users on the live cluster: requests, faults and their
+/// consequences.
 namespace lightcone::real::cluster::mirror {
 
 using trace::Event;
@@ -15,13 +16,13 @@ using trace::Kind;
 
 namespace {
 
-/// Every affected node reports the same line. Reports of different nodes within this time
-/// belong to one act.
+/// Every node that an action affects reports the same line. Reports from different nodes within
+/// this time count as one action.
 constexpr Duration sameAct = std::chrono::seconds(10);
 
 } // namespace
 
-/// The immediate consequences of an act on the network, clocks or disks.
+/// Records the immediate consequences of an action on the network, clocks or disks.
 struct ClusterMirror::ActConsequences
 {
     ClusterMirror& world;
@@ -65,7 +66,7 @@ struct ClusterMirror::ActConsequences
         }
     }
 
-    /// Other acts are recorded when they happen.
+    /// Other actions, such as a pause, are recorded when the node's input log shows their effect.
     template <class Other>
     void operator()(const Other&) const
     {
@@ -89,7 +90,8 @@ EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter,
     if (auto* member = find(reporter)) {
         auto& sent = member->ownActs;
         if (const auto found = std::ranges::find(sent, line); found != sent.end()) {
-            sent.erase(sent.begin(), found + 1); // the node has refused the earlier ones
+            // The node reports actions in order, so it must have rejected the earlier ones.
+            sent.erase(sent.begin(), found + 1);
             isOwn = true;
         }
     }
@@ -112,7 +114,8 @@ void ClusterMirror::recordActConsequences(const std::string& line, EventId act,
 {
     const auto planned = readAct(*m_plan, line);
     if (!planned) {
-        return; // written by another build: only the act itself can be recorded
+        // This build cannot parse the line of another build, so only the action itself is recorded.
+        return;
     }
     const auto& statement = std::get<scenario::parser::Act>(planned->line.statement);
     const auto action = actionOf(statement, scenario::parser::BindingContext{m_plan.get()});

@@ -18,7 +18,7 @@ using trace::Kind;
 
 namespace {
 
-/// Beyond this number, operations without an answer are dropped.
+/// The max number of pending operations. Beyond it, each new operation evicts a pending one.
 constexpr std::size_t maxOperations = 16384;
 constexpr std::size_t maxFinishedClients = 1 << 20;
 
@@ -37,8 +37,9 @@ bool ClusterMirror::hasFinished(RequestId id) const
         && !m_operations.contains(id);
 }
 
-/// A client is not observed, so its Request stands where its first attempt becomes known, and a
-/// note gives an earlier beginning. Returns the Request event, unless the operation has finished.
+/// Records an attempt of an operation. Clients are not observed, so the Request event is placed
+/// where the first attempt becomes known, and a note says how much earlier the operation began.
+/// Returns the Request event, or no event if the operation has already finished.
 EventId ClusterMirror::recordOperation(NodeId at, RequestId id, const node::PayloadPtr& body,
                                        Duration timeLeft, Duration age, trace::EventSink* sink)
 {
@@ -82,7 +83,7 @@ EventId ClusterMirror::recordOperation(NodeId at, RequestId id, const node::Payl
     return cause;
 }
 
-/// Returns the event of the message that carried the request to the node.
+/// Records and returns the Send event of the message that carried the request to the node.
 EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body,
                                            Duration timeLeft, Duration age, trace::EventSink* sink)
 {
@@ -157,9 +158,10 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestDec
     return {};
 }
 
-/// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
-/// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
-/// It has said so by then, because its client gets the answer before the node's entry is sent.
+/// Ends an operation when its reply leaves the node. A redirect does not end it, because the client
+/// tries another node. A reply that the session is lost makes the outcome unknown, unless the
+/// explorer resends its own request under a new id. That resend is already known here, because the
+/// explorer's client gets the reply before the node sends the log entry.
 void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
                                     trace::EventSink* sink)
 {
@@ -170,7 +172,9 @@ void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
     }
     if (outgoing.answer == node::Answer::Redirected) {
         if (operation->second.act && !operation->second.wasRetried) {
-            cancelTimeout(*operation); // An explorer may have meant its request only for this node.
+            // The user may have meant the request for this node only, so the explorer may not retry
+            // it.
+            cancelTimeout(*operation);
         }
         return;
     }
@@ -180,9 +184,10 @@ void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
     }
     const auto knownAs = operation->second.knownAs;
     if (knownAs && knownAs != outgoing.request.client) {
-        return; // the client no longer listens to answers for that id
+        return; // the client has a new id, and ignores replies to the old one
     }
-    // A full disk refuses only this attempt, and an earlier one may still take effect.
+    // A refusal for a full disk applies only to this attempt. An earlier attempt may still take
+    // effect.
     const auto* refusal = node::payloadIf<node::Refusal>(outgoing.payload.get());
     const bool isUnknown = m_plan->protocol->saysSessionIsLost(*outgoing.payload)
         || (refusal != nullptr && operation->second.wasRetried
@@ -267,7 +272,8 @@ void ClusterMirror::applyInput(const UnansweredAttempt& attempt, trace::EventSin
     });
 }
 
-/// Each attempt was under way for an unknown time, so the earliest deadline is the most accurate.
+/// Schedules the operation's timeout. Each attempt spent an unknown time in flight, which makes its
+/// deadline look later. So the earliest deadline of all attempts is the most accurate.
 void ClusterMirror::scheduleTimeout(Operations::value_type& operation, Duration timeLeft)
 {
     auto& deadline = operation.second.deadline.at;
@@ -295,8 +301,9 @@ void ClusterMirror::recordTimeoutsBefore(Instant time, trace::EventSink* sink)
     }
 }
 
-/// A node may have sent replies that the mirror does not know. Only a further attempt or a late
-/// reply shows that a client was still waiting.
+/// Records that a node may have sent replies which the mirror has not seen. This cancels all
+/// scheduled timeouts, because only a further attempt or a late reply can show that a client was
+/// still waiting.
 void ClusterMirror::noteBlindSpot()
 {
     ++m_blindSpots;

@@ -16,7 +16,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-/// How nodes join, are lost and end.
+/// This file handles how nodes join the mirror, become unreachable and stop.
 namespace lightcone::real::cluster::mirror {
 
 using trace::Event;
@@ -62,7 +62,7 @@ void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
     const auto* part = std::get_if<PartBegan>(&input.what);
     if (part != nullptr) {
         if (m_last) {
-            return; // this world has seen the part before
+            return; // the mirror has replayed the previous part, so it needs no new start
         }
         m_origin = input.at.time_since_epoch();
     }
@@ -107,7 +107,9 @@ void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
             const auto before = m_symptoms;
             reported->applyTo(m_symptoms);
             if (m_symptoms == before) {
-                return; // a part repeats it, and this world has seen the part before
+                // The symptom is already known. A new part repeats the symptoms of the previous
+                // part.
+                return;
             }
         }
         recordNote({}, {}, remark->text, sink);
@@ -115,7 +117,7 @@ void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
     }
     auto* member = find(input.node);
     if (member == nullptr) {
-        return; // an input log of an unknown node: the session never asks for one
+        return; // not a member; the session never subscribes to such a node
     }
     member->offset = input.offset.value_or(member->offset);
     recordClockOffset(*member, sink);
@@ -170,7 +172,7 @@ void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::
     }
     if (member.isNewProcess
         && (!seenBefore || joined.checkpoint.incarnation <= member.incarnation)) {
-        member.ahead = {}; // a replaced disk counts its boots anew
+        member.ahead = {}; // a replaced disk restarts the numbering of incarnations
     }
     if (joined.checkpoint.state.empty()) {
         Bytes known;
@@ -182,17 +184,17 @@ void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::
             suspendInvariants(member, "has run before, and that part of its run is unknown", sink);
         }
         if (seenBefore) {
-            // Until its next boot the state is that of the previous incarnation, while the disk is
-            // newer.
+            // Until the boot entry is applied, the mirror has the state of the previous incarnation
+            // together with a newer disk. So the node counts as not observed.
             member.ahead = std::max(member.ahead, {member.incarnation, member.entry + 1});
         }
-        return; // its first entry is the boot
+        return; // the node has no state yet, and its next entry is the boot
     }
     suspendInvariants(member,
                       seenBefore ? "is reachable again in the middle of its run"
                                  : "was already running, and its run so far is unknown",
                       sink);
-    noteBlindSpot(); // A checkpoint lacks the replies that wait for the disk.
+    noteBlindSpot(); // a checkpoint omits the replies that are waiting for a sync
     const auto was = member.life;
     member.anchor = record(sink, [&] {
         Event event{member.act, m_now, member.id, {}, Kind::Note};
@@ -211,7 +213,7 @@ void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::
     };
     const bool restarted = std::exchange(member.isNewProcess, false) && was == Life::Crashed;
     if (restarted) {
-        tell(Kind::Restart); // only the result of that step is known
+        tell(Kind::Restart); // the boot step cannot be replayed; only the resulting state is known
     }
     const auto before = restarted ? Life::Up : was;
     if (before != is && (before == Life::Up || before == Life::Paused)) {
@@ -296,7 +298,7 @@ void ClusterMirror::applyInput(Member& member, const InputRecorded& happened,
 {
     const auto& entry = happened.entry;
     if (!member.known) {
-        return; // its input log cannot be followed until the next checkpoint
+        return; // the node's entries cannot be replayed until its next checkpoint
     }
     if (entry.number != member.entry + 1) {
         recordGap(member,
@@ -305,13 +307,16 @@ void ClusterMirror::applyInput(Member& member, const InputRecorded& happened,
                   sink);
         return;
     }
-    // A step that catches up has been judged already; a sync only allows judging later ones.
+    // handleCatchUp() runs before and after the entry. A step with which the node catches up is
+    // then checked with restarted invariants, whereas a sync that catches up only allows checking
+    // later steps.
     bool wasBehind = isBehind(member);
     member.entry = entry.number;
     m_entryNow = entry.now;
     m_entryDeadline = node::Deadline::after(entry.now, cluster::timeLeftOf(entry.what));
     if (m_past && entry.time < m_latest) {
-        // the other nodes have continued meanwhile
+        // The mirror has already replayed later entries of other nodes, so this node's state is
+        // outdated until it reaches their time.
         member.doubted = std::max(member.doubted, m_latest);
     } else if (!m_past || member.doubted <= entry.time) {
         member.doubted = {};
@@ -348,8 +353,8 @@ bool ClusterMirror::isBehind(const Member& member)
         || member.synced < member.aheadSynced || member.doubted != cluster::HybridTime{};
 }
 
-/// A message arrived before its send appeared in the sender's input log. So the sender is ahead of
-/// the known part of that log.
+/// Records that the sender has run beyond the known part of its input log. Call this when a message
+/// arrives before the sender's log shows that it was sent.
 void ClusterMirror::markAheadOfLog(Member& member, const cluster::MessageName& name)
 {
     if (name.incarnation < member.incarnation) {
@@ -362,12 +367,13 @@ void ClusterMirror::markAheadOfLog(Member& member, const cluster::MessageName& n
         member.aheadSynced = std::max(member.aheadSynced, held->barrier);
     }
     if (member.life == Life::Crashed) {
-        member.aheadSynced = ~std::uint64_t{0}; // its disk contains writes that are not known
+        member.aheadSynced = ~std::uint64_t{0}; // the crashed node's disk has unknown writes
     }
 }
 
-/// A node has data that its known inputs do not explain. The sender of that data may also be ahead
-/// of its input log. The sender's state stays uncertain until it reports a later time.
+/// Marks the states of the nodes with incomplete input logs as uncertain until they report a later
+/// time. Call this when a node has data that its known inputs do not explain: any of those nodes
+/// may have sent the data, and so may be ahead of its own log.
 void ClusterMirror::markStatesUncertain(const cluster::HybridTime& at)
 {
     for (const auto id : m_incompleteNodes) {
@@ -378,13 +384,14 @@ void ClusterMirror::markStatesUncertain(const cluster::HybridTime& at)
     }
 }
 
-/// Whether the disk was ever written to.
+/// Returns true if the disk's content differs from that of a new disk.
 bool ClusterMirror::isUsed(const node::Disk& disk) const
 {
     return disk.describe() != m_plan->protocol->makeDisk()->describe();
 }
 
-/// Part of the node's run is unknown: invariants that need the whole run are no longer judged.
+/// Stops checking the invariants that need the whole run, because part of this node's run is
+/// unknown.
 void ClusterMirror::suspendInvariants(const Member& member, std::string_view why,
                                       trace::EventSink* sink)
 {
@@ -458,7 +465,8 @@ void ClusterMirror::applyInput(Member& member, const ProcessEnded& gone, trace::
         return;
     }
     if (member.whyUnreachable && trace::crashIntervalIn(gone.why)) {
-        forgetFlights(member.id, m_now, trace::unknownDelivery, sink); // their record died with it
+        // The process died while it was unreachable, so nobody knows which messages it received.
+        forgetFlights(member.id, m_now, trace::unknownDelivery, sink);
     }
     if (!gone.why.empty() && !member.act) {
         recordNote(member.id, member.lastStep, gone.why, sink);
@@ -492,10 +500,12 @@ void ClusterMirror::crash(Member& member, trace::EventSink* sink)
                   sink);
 }
 
-/// No input tells what became of the messages to a node before its input log begins.
+/// Ends the messages that were sent to a node before its input log begins. No input shows whether
+/// they were delivered.
 void ClusterMirror::endUnseenFlights(NodeId to, trace::EventSink* sink)
 {
-    const auto until = m_now - std::chrono::milliseconds(100); // later ones may be under way
+    // Newer messages may still be in flight.
+    const auto until = m_now - std::chrono::milliseconds(100);
     if (std::ranges::any_of(m_flights, [&](const auto& each) {
             return each.second.to == to && each.second.sent <= until;
         })) {
@@ -531,7 +541,7 @@ void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard,
                                trace::EventSink* sink)
 {
     if (!heard.heard && member.whyUnreachable == heard.why) {
-        return; // a part repeats it, and this world has seen the part before
+        return; // already known; a new part repeats this input from the previous part
     }
     if (!heard.heard) {
         noteBlindSpot();
@@ -568,8 +578,8 @@ bool ClusterMirror::isDeliverable(const cluster::MessageName& name) const
 {
     const auto* from = find(name.from);
     if (from == nullptr || !from->known || name.incarnation != from->incarnation) {
-        // No more inputs of an earlier boot will arrive. Those of a later boot may still arrive, so
-        // wait.
+        // No more inputs of an earlier boot will arrive, so its messages need not wait. A message
+        // of a later boot waits for that boot's inputs.
         return from == nullptr || !from->known || name.incarnation < from->incarnation;
     }
     if (name.step > from->entry) {

@@ -40,7 +40,8 @@ void InputMerge::push(NodeLog& log, const cluster::HybridTime& time, Duration no
     log.items.push_back({time, now, !log.live, std::move(what), NodeClock::EntryTime(time)});
 }
 
-/// What the explorer says of a node stands at the end of the node's record.
+/// Appends an input that the explorer itself made about the node, at the latest known time of the
+/// node's log.
 void InputMerge::appendObserverInput(NodeLog& log, Duration now, decltype(Input::what) what)
 {
     log.items.push_back({log.known, now, !log.live, std::move(what), log.reached});
@@ -53,7 +54,8 @@ void InputMerge::addCheckpoint(NodeId node, cluster::Checkpoint checkpoint, Dura
         log->clock = {};
         log->quickest = Duration::max();
         log->incarnation = checkpoint.incarnation;
-        log->awaited = std::min(log->awaited, log->incarnation); // its disk may be a new one
+        // A replaced disk restarts the numbering of incarnations.
+        log->awaited = std::min(log->awaited, log->incarnation);
         log->hasEnded = false;
         log->hasGap = true;
         if (time.physical != 0) {
@@ -69,10 +71,11 @@ void InputMerge::addEntries(NodeId node, std::vector<cluster::Entry> entries, Du
         for (auto& entry : entries) {
             const auto time = entry.time;
             log->newest = log->clock.read(entry);
-            // A busy explorer or a slow network must not look like a pause of the nodes.
+            // Measure how much longer this entry was in transit than the fastest entry. Otherwise a
+            // busy explorer or a slow network would look like a pause of the nodes.
             const auto way = now - Duration(clampTimestamp(entry.now.time_since_epoch().count()));
-            const auto drift =
-                (now - std::exchange(log->entriesReceivedAt, now)) / 1000; // of two clocks
+            // Allow the node's clock and the explorer's clock to drift apart by 0.1 %.
+            const auto drift = (now - std::exchange(log->entriesReceivedAt, now)) / 1000;
             log->quickest = std::min(log->quickest, way - drift) + drift;
             const auto delay = way - log->quickest;
             log->lagsUntil = delay > m_settings.hold ? now + m_settings.silence : Duration::min();
@@ -118,7 +121,8 @@ void InputMerge::addWatermark(NodeId node, const cluster::Watermark& mark, Durat
     for (const auto& each : m_logs) {
         m_fastest = std::max(m_fastest, each.hybridAhead.value_or(m_fastest));
     }
-    // A node that no message has reached knows nothing of faster clocks.
+    // A node's hybrid time catches up with faster clocks only through messages. Correct the time of
+    // a node that has received none.
     const auto slowness = m_fastest - *log->hybridAhead;
     const auto corrected =
         slowness < minClockError ? time : time + clampTimestamp(slowness.count());
@@ -209,8 +213,8 @@ Instant InputMerge::quietUntil(const ClusterMirror& world, Duration now) const
     return std::max(world.inputTime(), m_clock.now(now) - m_settings.hold);
 }
 
-/// Whether no node that it waits for can still report something earlier. Where the clocks disagree,
-/// only the times of arrival show that.
+/// Returns true if no awaited node can still report an input that is earlier than `item`. If the
+/// clocks disagree, this is decided by arrival times instead of hybrid times.
 bool InputMerge::isDue(const PendingInput& item, Duration now) const
 {
     const auto sent = item.came - item.delay;
@@ -225,7 +229,8 @@ bool InputMerge::isDue(const PendingInput& item, Duration now) const
     });
 }
 
-/// Whether the item is the arrival of a message whose sending is not yet known.
+/// Returns true if the item delivers a message, and must wait because the message's send is not yet
+/// known.
 bool InputMerge::awaitsSend(const PendingInput& item, const ClusterMirror& world,
                             Duration now) const
 {
@@ -238,7 +243,8 @@ bool InputMerge::awaitsSend(const PendingInput& item, const ClusterMirror& world
     if (sender == m_logs.end() || sender->items.empty()) {
         return sender == m_logs.end() || sender->isHeard();
     }
-    // An ended process reports nothing more.
+    // If the sender's process has ended, it will not report the send, so do not wait. A message of
+    // a later boot still waits.
     return !sender->items.front().placed || message->incarnation > world.incarnation(message->from);
 }
 
@@ -250,7 +256,8 @@ const cluster::MessageName* InputMerge::messageOf(const PendingInput& item)
     return delivered != nullptr ? &delivered->message : nullptr;
 }
 
-/// The first input needs the later ones of all nodes, which tell how wrong the clocks are.
+/// Returns true once the first input may be released. The merge first waits for the backlog of
+/// every node, because later inputs reveal how far the clocks are off.
 bool InputMerge::mayBegin(Duration now)
 {
     m_begun = m_begun
@@ -263,8 +270,9 @@ bool InputMerge::mayBegin(Duration now)
     return m_begun;
 }
 
-/// A node that was never reached has no time of its own, but may have run in the past that the
-/// others report. Its absence stands where they lost it, or at the present if they did not.
+/// Assigns a time to the note that a node is unreachable, if the explorer has never reached that
+/// node. The node may still have run during the past that the other nodes report. So the note is
+/// placed where they lost contact with the node, or at the present if they never lost it.
 void InputMerge::assignAbsenceTime(NodeLog& log)
 {
     auto& absence = log.items.front();
@@ -297,9 +305,10 @@ void InputMerge::assignAbsenceTime(NodeLog& log)
     absence.reading = NodeClock::EntryTime(absence.time);
 }
 
-/// The checkpoint before a boot has no time, so it stands at the beginning of the run. If the
-/// others report messages of an earlier process, it moves to the boot: that process had another
-/// disk, and its messages may have the same names.
+/// Assigns a time to the checkpoint before a boot. Such a checkpoint has no time, so by default it
+/// is placed at the start of the run. If other nodes report messages from an earlier process of the
+/// node, the checkpoint moves to the boot: that process had another disk, so its messages may have
+/// the same names as those of the new process.
 void InputMerge::assignBootTime(NodeLog& log)
 {
     auto& first = log.items.front();
@@ -324,7 +333,8 @@ void InputMerge::assignBootTime(NodeLog& log)
                           NodeHint{NodeHint::Kind::NewProcess}.toRemark(), first.reading});
 }
 
-/// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
+/// Returns true if the item is a message from a boot that the explorer has not seen yet. Peers can
+/// reconnect to a restarted node before the explorer does, and the message then waits for the boot.
 bool InputMerge::awaitsRestart(const PendingInput& item, Duration now)
 {
     const auto* message = messageOf(item);
@@ -350,7 +360,7 @@ Instant InputMerge::instantOf(const NodeLog& log, const PendingInput& item)
     }
     const auto time = &item == &log.items.front() ? timeOfNext(log)
                                                   : item.reading.corrected(clockLagOf(log, item));
-    // Only the arrival of an entry says something about its time.
+    // Only a log entry's arrival time limits when it happened. Other inputs may be of any age.
     const bool isEntry = std::holds_alternative<InputRecorded>(item.what);
     return m_clock.at({time, 0}, item.came, item.past,
                       isEntry ? item.delay : std::chrono::years(1));
@@ -365,7 +375,8 @@ std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
 {
     const auto& item = log.items.front();
     const auto behind = clockLagOf(log, item);
-    // A checkpoint has no monotonic time, so the entry after it stands in.
+    // A checkpoint has no monotonic time to correct its hybrid time with, so use the corrected time
+    // of the next entry.
     if (std::holds_alternative<NodeJoined>(item.what) && item.time.physical != 0
         && log.items.size() > 1) {
         const auto& next = log.items[1];
@@ -377,8 +388,9 @@ std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
     return item.reading.corrected(behind);
 }
 
-/// Before its first contact, a node with a slow clock has the earliest hybrid times, even if it
-/// started last. Inputs of other nodes go first if they are earlier and do not depend on it.
+/// Returns the log whose next input is the earliest by corrected time. Until a node with a slow
+/// clock receives a message, it has the earliest hybrid times, even if it started last. So an input
+/// of another node goes first if it happened earlier and does not wait for a message's send.
 InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const ClusterMirror& world)
 {
     auto* best = &byHybridTime;
@@ -402,7 +414,8 @@ InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const Cl
     return *best;
 }
 
-/// Whether the item brings a state that was not repeated here.
+/// Returns true if the item is a checkpoint or a boot. Both bring a state that the mirror has not
+/// computed by replay.
 bool InputMerge::isArrival(const PendingInput& item)
 {
     const auto* happened = std::get_if<InputRecorded>(&item.what);
@@ -427,14 +440,16 @@ std::optional<Input> InputMerge::next(const ClusterMirror& world, Duration now)
 {
     auto input = selectNext(world, now);
     if (input) {
-        // The clocks' error can put an effect a little before its cause.
+        // Clock errors can place an effect slightly before its cause, but the run's time must not
+        // go back.
         input->at = std::max(input->at, world.inputTime());
         input->began = std::exchange(m_began, std::nullopt);
     }
     return input;
 }
 
-/// It must not push the inputs that wait to a later time.
+/// Removes and returns the explorer's next own input. Its time is capped at that of the nodes'
+/// pending inputs, because a later time would postpone them.
 Input InputMerge::popOwn(Duration now)
 {
     Input input{.at = m_clock.now(now), .what = std::move(m_own.front())};
@@ -512,7 +527,8 @@ Input InputMerge::pop(NodeLog& log, const ClusterMirror& world)
     if (m_dated) {
         input.offset = item.offset ? item.offset : std::exchange(log.offset, std::nullopt);
     }
-    // An entry that let others go first was not reported late.
+    // If earliestByClock() let other inputs overtake this entry, advance the entry's hybrid time.
+    // Otherwise the mirror would treat the entry as reported late.
     auto* happened = std::get_if<InputRecorded>(&item.what);
     if (happened != nullptr && time != item.time.physical
         && Duration(m_latest.physical - time) < clearlyEarlier && log.yielded) {

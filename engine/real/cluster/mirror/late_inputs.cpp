@@ -6,7 +6,8 @@
 #include <map>
 #include <utility>
 
-/// How the merge goes on without a node, and what it does with the inputs that come afterwards.
+/// This file handles how the merge continues without an unreachable node, and how it merges the
+/// inputs that the node delivers late.
 namespace lightcone::real::cluster::mirror {
 
 namespace {
@@ -25,7 +26,8 @@ bool fillsAbsence(const InputContent& what)
     return contact != nullptr && contact->heard && contact->why.starts_with(trace::heardLatePrefix);
 }
 
-/// Whether the node has neither recorded it, nor has it changed what is known of the node.
+/// Returns true for a remark or the start of an absence. Neither comes from the node's input log,
+/// and neither changes the node's known state.
 bool isAsideFromRecord(const InputContent& what)
 {
     return beginsAbsence(what) || std::holds_alternative<Remarked>(what);
@@ -76,7 +78,8 @@ void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
         return;
     }
     if (isSilent) {
-        // The nodes behind one tunnel fall silent together.
+        // Wait briefly for updates about other nodes, because all nodes behind one tunnel fall
+        // silent together.
         m_awaitsUpdateUntil = std::max(m_awaitsUpdateUntil, now + m_settings.lastMessages);
         markUnreachable(*log, std::string(trace::silenceReason), now);
     } else {
@@ -108,7 +111,8 @@ void InputMerge::expectReturn(NodeLog& log, Duration now)
     log.returnedAt = m_dated ? std::optional(now) : std::nullopt;
 }
 
-/// The node's record has reached this time. After an absence, that tells how much stays unknown.
+/// Records that the node's input log has reached this time. For the first entry after an absence,
+/// also records whether the log covers the absence or leaves it unknown.
 void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
                         const NodeClock::EntryTime& entryTime, Duration now)
 {
@@ -156,7 +160,8 @@ void InputMerge::finishBackfill(NodeLog& log, Duration now)
     }
 }
 
-/// Whether a node that returns has brought all that the run has gone past.
+/// Returns false while the merge must wait for a returning node to deliver its inputs up to the
+/// run's current time.
 bool InputMerge::isReady(const NodeLog& log, const ClusterMirror& world, Duration now)
 {
     if (!log.returnedAt || !log.isHeard()) {
@@ -169,7 +174,7 @@ bool InputMerge::isReady(const NodeLog& log, const ClusterMirror& world, Duratio
     if (log.resumes || (othersMayReturn && waited < m_settings.hold)) {
         return false;
     }
-    // Only a watermark tells how wrong the clock of a new process is.
+    // Wait for a watermark, because only a watermark reveals the clock offset of a new process.
     if (!log.live && waited < m_settings.catchUp) {
         return false;
     }
@@ -217,7 +222,8 @@ std::optional<Instant> InputMerge::lateSince(const ClusterMirror& world, Duratio
 
 void InputMerge::requeue(std::deque<Input> undone, const ClusterMirror& rewound, Duration now)
 {
-    // The record of a node that is reached late can be the oldest one.
+    // A node that is reached late may have inputs from before the start of the run. All times then
+    // shift, so that the run starts with those inputs.
     const auto shift = rewound.last() ? Duration{} : std::max(Instant{} - m_lateSince, Duration{});
     std::map<NodeId, std::deque<PendingInput>> items;
     std::deque<Input> own;
@@ -228,7 +234,7 @@ void InputMerge::requeue(std::deque<Input> undone, const ClusterMirror& rewound,
         const auto before = queue.empty() ? m_lateSince : queue.back().at.value_or(m_lateSince);
         const auto hint = NodeHint::fromInput(input);
         if (hint && hint->kind == NodeHint::Kind::OwnAct) {
-            input.at = before; // it must not hold up late entries
+            input.at = before; // move the hint earlier, so that it does not delay late entries
         }
         if (!input.node
             || (hint && hint->kind >= NodeHint::Kind::EarlierAct && input.at != before)) {
@@ -275,7 +281,8 @@ void InputMerge::requeue(std::deque<Input> undone, const ClusterMirror& rewound,
     m_latest = {};
 }
 
-/// No note says that a node is not heard at a time of which its record has come.
+/// Removes the pending notes that say the node was unreachable during an interval for which its
+/// input log has since arrived.
 void InputMerge::dropFilledAbsences(NodeLog& log)
 {
     auto knownFrom = Instant::max();
@@ -291,8 +298,9 @@ void InputMerge::dropFilledAbsences(NodeLog& log)
     }
 }
 
-/// Nobody sees a process end. That stands at its last sign of life, and says how much later it may
-/// have been. Returns false while more signs may be reported.
+/// Assigns a time to the end of a process, which nobody observes directly. The end is placed at the
+/// process's last sign of life, with a note of how much later it may have happened. Returns false
+/// while other nodes may still report signs of life.
 bool InputMerge::assignEndTime(NodeLog& log, const ClusterMirror& world, Duration now)
 {
     const auto end = std::ranges::find_if_not(log.items, isAsideFromRecord, &PendingInput::what);
@@ -329,7 +337,8 @@ bool InputMerge::assignEndTime(NodeLog& log, const ClusterMirror& world, Duratio
     return true;
 }
 
-/// Only their receivers know of the last messages of a killed process.
+/// Moves the end of a process after its last messages. A killed process may not have reported those
+/// messages, so they are known only from their receivers.
 void InputMerge::moveBehindSignsOfLife(const NodeLog& log, PendingInput& end,
                                        const ClusterMirror& world)
 {
@@ -353,7 +362,8 @@ void InputMerge::moveBehindSignsOfLife(const NodeLog& log, PendingInput& end,
     end.at = kill != m_ownAgain.end() ? std::max(at, kill->at) : at;
 }
 
-/// All inputs of this time are here, so the earliest one is next, unless its message has not left.
+/// Returns the next input of a rebuild. All inputs for this time have already arrived, so the
+/// earliest input is next, unless it delivers a message that has not been sent yet.
 std::optional<Input> InputMerge::selectNextInRebuild(const ClusterMirror& world)
 {
     const auto keyOf = [this](const NodeLog& log) {
@@ -376,7 +386,8 @@ std::optional<Input> InputMerge::selectNextInRebuild(const ClusterMirror& world)
         m_rebuildsUntil.reset();
         return std::nullopt;
     }
-    // Hybrid times fall along this chain, so it ends.
+    // Follow the chain of unsent messages back to their senders. The loop ends because the hybrid
+    // time decreases with each step.
     while (const auto* message = messageOf(best->items.front())) {
         auto* sender = find(message->from);
         if (sender == nullptr || sender->items.empty() || world.isDeliverable(*message)

@@ -40,7 +40,8 @@ void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
     trace.losses().assign(std::move(acknowledged));
 }
 
-/// Searches backwards, because most lost writes are recent. Only a new one needs old events.
+/// Finds out which of the lost writes were acknowledged. The trace is searched backwards, because
+/// most lost writes are recent. Old events are searched again only when a new lost write appears.
 void LossRecorder::findAnswers(const std::vector<node::Loss>& losses, const ClusterMirror& world,
                                const trace::Trace& trace)
 {

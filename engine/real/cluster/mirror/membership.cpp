@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-/// Which members are seen, not seen or removed, and what invariants are shown of them.
+/// This file tracks which members are observed, unobserved or removed, and which of their states
+/// the invariants get to see.
 namespace lightcone::real::cluster::mirror {
 
 ClusterMirror::Visibility ClusterMirror::visibilityOf(const Member& member) const
@@ -50,7 +51,8 @@ void ClusterMirror::remove(Member& member, trace::EventSink* sink)
     forgetFlights(member.id, Instant::max(), trace::unknownDelivery, sink);
 }
 
-/// A disk that is not seen may hold anything, like one that was replaced.
+/// Passes the observation to the invariants. An unobserved member's disk may hold anything, so that
+/// member is reported like one whose disk was replaced.
 std::vector<std::size_t> ClusterMirror::observe(node::Observation observation)
 {
     const bool isWhole = isConsistentCut();

@@ -16,19 +16,19 @@ using trace::Kind;
 
 namespace {
 
-/// How many events ahead the end of a message is searched.
+/// How many events ahead to search for the delivery or drop of a message.
 constexpr std::uint64_t longestFlight = 20'000;
 
 constexpr std::uint64_t betweenRecentFrames = 2048;
 
-/// Each rewinding leaves the rest of a segment unused.
+/// A rewound run uses small arena segments, because each rewind leaves the rest of a segment
+/// unused.
 constexpr std::size_t rewoundSegmentBytes = std::size_t{2} << 20;
 
-/// Objects, disks and the memory of invariants take this many times the bytes of the encoded
-/// states.
+/// The ratio of the memory for nodes, disks and invariants to the size of the encoded states.
 constexpr std::size_t memoryPerEncodedByte = 8;
 
-/// Describes only the fields that are asked for.
+/// Provides the members' fields on demand, without describing their whole states.
 class WorldFields final : public trace::MemberFields
 {
 public:
@@ -63,7 +63,7 @@ std::shared_ptr<const Keyframe> nearestBefore(const MirroredView& view, EventId 
             nearest = frame;
         }
     }
-    // A checkpoint makes several events, and all of them have the state after it.
+    // One checkpoint produces several events. All of them show the state after the checkpoint.
     for (const auto& [first, frame] : view.joins) {
         if (first <= event && frame->inputs > nearest->inputs) {
             nearest = frame;
@@ -72,7 +72,7 @@ std::shared_ptr<const Keyframe> nearestBefore(const MirroredView& view, EventId 
     return nearest;
 }
 
-/// Marks the lanes at the events that the input has made after `before`.
+/// Updates the lanes for the events after `before`, which `input` has produced.
 void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const ClusterMirror& world,
                const Input& input, EventId before)
 {
@@ -105,7 +105,8 @@ void tellMember(trace::StateRecorder& recorder, const ClusterMirror& world, Node
     }
 }
 
-/// Reports what the input has changed with the events from `next` to `end`.
+/// Passes the state changes that `input` has caused to the recorder. The input's events range from
+/// `next` to `end`.
 void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace,
                  const ClusterMirror& world, const Input& input, EventId next, EventId end)
 {
@@ -161,7 +162,7 @@ trace::ClusterState MirroredView::stateOf(EventId event, const ClusterMirror& wo
     auto state = world.state(detail);
     state.event = event;
     state.now = event ? (*trace)[event].at : Instant{};
-    // Messages that the rest of the step sends have not left yet.
+    // `world` has finished the whole step, so remove the messages that are sent after `event`.
     std::erase_if(state.flights, [&](const auto& each) { return each.message > event; });
     std::map<EventId, trace::InFlightMessage*> waiting;
     for (auto& flight : state.flights) {
@@ -253,7 +254,7 @@ std::unique_ptr<MirroredRun> MirroredRun::replayedWith(const scenario::parser::P
             run->applyInput(input);
             return true;
         }
-        // The new world does not have the states with which this part began.
+        // The new mirror lacks the states with which this part began, so add them to the input.
         auto whole = input;
         std::get<PartBegan>(whole.what).members =
             std::get<PartBegan>(view().frameAt({})->world.partStartWithStates().what).members;
@@ -364,7 +365,8 @@ void MirroredStates::visitWorlds(
 {
     std::unique_ptr<Keyframe> frame;
     for (const auto event : events) {
-        // The first notes of a simulation that continues the run have the last real state.
+        // A simulation that continues the run begins with notes beyond the last real event. These
+        // notes show the last real state.
         const auto real = std::min(event, EventId(m_view.events));
         const auto kept = nearestBefore(m_view, real);
         if (!frame || frame->world.last() < kept->world.last()) {

@@ -16,7 +16,8 @@ cluster::Watch NodeSubscription::onConnected(Duration now, const cluster::Welcom
     if (!m_position) {
         return {m_first, 0, 0};
     }
-    // A replaced disk counts its boots anew, so the same number can be that of another process.
+    // A replaced disk restarts the numbering of incarnations, so a different process can have the
+    // same number. The boot id tells the two apart.
     const bool isTwin = m_followed != m_boot && welcome.incarnation == m_position->incarnation;
     return {cluster::WatchFrom::After, isTwin ? 0 : m_position->incarnation, m_position->entry};
 }
@@ -87,7 +88,8 @@ Result<bool> NodeSubscription::handleMessage(const cluster::InputBatch& reported
 
 Result<bool> NodeSubscription::handleMessage(const cluster::InputsMissing& missing, Duration now)
 {
-    // If the node has restarted, its checkpoint says so, and its previous incarnation ends here.
+    // If the node has restarted, its previous incarnation ends here. The next checkpoint describes
+    // the new incarnation.
     if (missing.bornAgain) {
         m_merge->onProcessEnded(m_node, {}, now);
     }

@@ -20,7 +20,7 @@ ClusterMirror ClusterMirror::withoutPast() const
     world.m_copied.clear();
     world.m_acts.clear();
     world.m_lossesBeforeGap.clear();
-    // The first input brings these back, with their events.
+    // The first inputs of the new part restore these members, and record their events again.
     world.m_began.reset();
     world.m_faults.clear();
     world.m_symptoms.clear();
@@ -85,7 +85,8 @@ std::optional<Input> ClusterMirror::withoutStates(const Input& input) const
         return light;
     }
     PartBegan light{part->faults, part->requests};
-    for (const auto& member : part->members) { // one copy at a time
+    // Copy one member at a time, so that only one large checkpoint is duplicated at once.
+    for (const auto& member : part->members) {
         if (auto& checkpoint = light.members.emplace_back(member).checkpoint) {
             lighten(*checkpoint);
         }
@@ -202,7 +203,8 @@ void ClusterMirror::applyInput(const PartBegan& part, trace::EventSink* sink)
     }
 }
 
-/// An invariant that was broken, or is not judged, stays so.
+/// Repeats the previous part's verdicts, so that a violated or unchecked invariant keeps its
+/// status.
 void ClusterMirror::repeatVerdicts(EventId cause, trace::EventSink* sink)
 {
     for (std::size_t place = 0; place < m_monitor.invariants().size(); ++place) {
@@ -243,7 +245,8 @@ void ClusterMirror::restore(const MemberImage& image, trace::EventSink* sink)
         member->node && (image.life == Life::Up || image.life == Life::Paused);
 }
 
-/// Records the event that stands for the node's past.
+/// Records a note that represents the node's run before this part. The note becomes the cause of
+/// the node's pending timers, writes and messages.
 void ClusterMirror::recordInitialState(Member& member, trace::EventSink* sink)
 {
     if (member.isRemoved) {

@@ -48,8 +48,7 @@ void ReplayAudit::applyInput(const Input& input, MirroredRun& mirrored)
         checkArrival(delivered->message, hashOfMessage(input.node, delivered->body));
     }
     if (!world.isFollowing(input.node)) {
-        recordDivergence(
-            inputs); // for example, the node has synced a write that this build did not make
+        recordDivergence(inputs); // e.g. the node synced a write that this build did not make
     } else if (makesStep(entry.what)) {
         recordStep({input.node, world.incarnation(input.node), entry.number, 0}, inputs,
                    world.effects());

@@ -26,8 +26,9 @@ std::optional<std::string> keyChangedBy(const trace::Event& reply, const trace::
         : std::nullopt;
 }
 
-/// Removes the writes that the store has after all. A session names only its client's newest
-/// operation, and a later number may belong to the new history. So the number must be a lost one.
+/// Removes from `losses` the writes that the store turns out to contain. A session stores only its
+/// client's newest sequence number, and a higher number may come from the new history. So a
+/// client's writes count as regained only if the session's number is that of a lost write.
 void forgetRegainedWrites(node::Losses& losses, const kv::Store& store)
 {
     std::erase_if(losses.list, [&](node::Loss& loss) {
@@ -93,20 +94,23 @@ bool RollbackLosses::update(const ClusterMirror& world, const trace::Trace& trac
     if (!leader.store || replica.applied < leader.inherited) {
         return takesOver;
     }
-    // Newer entries would hide the lost writes of their clients.
+    // Check the store as of the last entry that the leader inherited. Newer entries advance the
+    // sessions of their clients, which would hide those clients' lost writes.
     auto store = *std::exchange(leader.store, std::nullopt);
     bool isReplayed = true;
     for (auto index = leader.applied + 1; isReplayed && index <= leader.inherited; ++index) {
         isReplayed = m_replicated->applyAgain(node, index, store);
     }
-    const bool keepsSessions = store.sessions() > 0 || store.size() == 0; // an injected bug may not
+    // With an injected bug, the store may keep no sessions.
+    const bool keepsSessions = store.sessions() > 0 || store.size() == 0;
     if (keepsSessions && !isDeposed(world, position.epoch)) {
         checkLeader(world, trace, id, isReplayed ? store : *replica.store);
     }
     return true;
 }
 
-/// A node that already leads owes nothing to the rollback, and is not checked.
+/// Records a rollback on this node. A node that was already the leader before the rollback cannot
+/// have lost writes through it, so that leader is not checked.
 void RollbackLosses::addRollback(const ClusterMirror& world, NodeId id)
 {
     m_now.rollback = world.last();

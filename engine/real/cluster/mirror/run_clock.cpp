@@ -16,7 +16,8 @@ using std::chrono::seconds;
 constexpr Duration maxBehind = milliseconds(500);
 constexpr Duration maxAhead = milliseconds(20);
 
-/// When the hybrid times of all nodes differ by this much for this long, somebody has set a clock.
+/// If the hybrid times of all nodes differ from the explorer's clock by this much for this long,
+/// somebody has set a clock.
 constexpr Duration clocksApart = seconds(1);
 constexpr Duration clocksApartFor = seconds(1);
 
@@ -24,7 +25,8 @@ constexpr Duration beatsKept = seconds(10);
 constexpr Duration offsetWorthTelling = milliseconds(1);
 constexpr Duration offsetBelowNotice = milliseconds(3);
 
-/// A node reads its two clocks one after the other, and may be interrupted in between.
+/// The tolerance between a node's two clock readings. The node reads the clocks one after the
+/// other, and may be descheduled in between.
 constexpr Duration betweenReadings = milliseconds(100);
 
 } // namespace
@@ -53,7 +55,7 @@ NodeClock::EntryTime NodeClock::read(const cluster::Entry& entry)
         : nullptr;
     if ((card != nullptr && card->verb == faults::actions::Verb::SetClock)
         || entry.now < Instant{}) {
-        *this = {}; // an operator has set the monotonic clock
+        *this = {}; // an operator has skewed the node's monotonic clock, so start over
         return time;
     }
     time.m_monotonic = clampTimestamp(entry.now.time_since_epoch().count());
@@ -63,7 +65,9 @@ NodeClock::EntryTime NodeClock::read(const cluster::Entry& entry)
         const Duration moved(zero - m_ownZero.value_or(zero));
         const bool changed = std::chrono::abs(moved) > betweenReadings;
         if (changed && moved < clocksApart) {
-            m_zero.reset(); // not set forward: its two clocks run at different rates
+            // The wall clock was not set forward. The node's two clocks run at different rates, so
+            // the old estimate is stale.
+            m_zero.reset();
         }
         if (changed || !m_ownZero) {
             m_ownZero = zero;
@@ -106,7 +110,7 @@ Instant RunClock::at(const cluster::HybridTime& time, Duration came, bool past, 
 void RunClock::watermark(NodeId node, const cluster::HybridTime& time, Duration came)
 {
     if (!m_shift) {
-        return; // the run starts with old inputs, which are not ordered yet
+        return; // the run starts at its oldest input, which is not known yet
     }
     const auto hybrid = byHybrid(time);
     if (!m_anchored) {
@@ -136,11 +140,13 @@ void RunClock::adjustToNodeClocks(Duration came)
         minimum = std::min(minimum, ahead);
         maximum = std::max(maximum, ahead);
     }
-    // All clocks are ahead by at least `least`, or all are behind by at least -most.
+    // `apart` is the offset that all clocks share: all are ahead by at least `minimum`, or all are
+    // behind by at least -`maximum`.
     const auto apart = minimum > Duration::zero() ? minimum : std::min(maximum, Duration::zero());
     if (apart < clocksApart && apart > -clocksApart) {
         m_apartSince.reset();
-        // A delay can only make them look behind. That may also be drift, so follow it slowly.
+        // Network delay can make clocks look behind, but never ahead. So adopt a positive offset at
+        // once, and a negative offset slowly, because it may be either delay or drift.
         const auto step = apart > Duration::zero() ? apart : apart / 64;
         m_anchor += step;
         for (auto& [node, ahead] : m_ahead) {
@@ -162,7 +168,8 @@ void RunClock::adjustToNodeClocks(Duration came)
 std::optional<Duration> ClockOffset::watermark(std::int64_t theirs, std::int64_t ours)
 {
     const Sample newest{ours, Duration(theirs - ours)};
-    // The explorer's clock may have been set back. Samples from later than now are then useless.
+    // Drop samples with a smaller offset than the new one. Also drop samples from the future, which
+    // exist if the explorer's clock was set back.
     while (!m_best.empty()
            && (m_best.back().ahead <= newest.ahead || m_best.back().heard > newest.heard)) {
         m_best.pop_back();

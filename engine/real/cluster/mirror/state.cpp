@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-/// The described state of a live cluster, for views.
+/// This file describes the state of a live cluster for the views.
 namespace lightcone::real::cluster::mirror {
 
 using trace::ClusterState;
@@ -49,7 +49,7 @@ NodeState ClusterMirror::conditionOf(NodeId id) const
     }
     state.lastStep = member->lastStep;
     state.unsyncedWrites = member->writing.size();
-    // A busy connection makes a clock look a little behind.
+    // Ignore a small negative offset, because delay on a busy connection makes a clock look behind.
     const bool isOff = member->offset > Duration::zero() || -member->offset >= trace::minClockError;
     state.clockOffset = (isOff ? member->offset : Duration::zero()) + member->clock.offset;
     state.clockRate = member->clock.rate;
@@ -96,7 +96,8 @@ ClusterState ClusterMirror::state(Detail detail) const
         state.nodes.push_back(conditionOf(client));
     }
     for (const auto& [name, flight] : m_flights) {
-        // The arrival is not known yet; a view finds it in the trace later.
+        // The arrival time is not known yet. MirroredView::stateOf() looks it up in the trace
+        // later.
         state.flights.push_back({flight.send,
                                  name.from,
                                  flight.to,

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-/// Repeats the entries of the nodes' input logs and the effects of their steps.
+/// This file replays the entries of the nodes' input logs and the effects of their steps.
 namespace lightcone::real::cluster::mirror {
 
 using trace::Channel;
@@ -20,11 +20,11 @@ using trace::Life;
 
 namespace {
 
-/// A message is lost when a later one on the same connection has overtaken it for this long.
+/// A message counts as lost if it is this old when a later message on the same connection arrives.
 constexpr Duration longestOvertaking = std::chrono::seconds(10);
 
-/// The most messages whose arrival is known before their sending. This happens only when their
-/// sender is unreachable.
+/// The max number of messages that are remembered as delivered before their send is known. That
+/// happens only while the sender is unreachable.
 constexpr std::size_t maxEarlyMessages = 65536;
 
 } // namespace
@@ -54,7 +54,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
         return disk.error();
     }
     if (member.life == Life::Up || member.life == Life::Paused) {
-        crash(member, sink); // no node reported it, but the process must have crashed
+        crash(member, sink); // a boot of a running node implies a crash that nobody reported
     }
     const bool returns = std::exchange(member.isNewProcess, false) && member.life == Life::Crashed;
     const auto kind = booted.again || returns ? Kind::Restart : Kind::Start;
@@ -74,7 +74,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
     return {};
 }
 
-/// The Send event of the message; records one if there is none yet.
+/// Returns the message's Send event, and records that event first if it does not exist yet.
 EventId ClusterMirror::findOrRecordSend(NodeId from, const cluster::MessageName& name, NodeId to,
                                         const node::PayloadPtr& payload, trace::EventSink* sink)
 {
@@ -151,7 +151,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::MessageDel
     makeStep(member, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onMessage(moment, name.from, *payload, m_effects);
     });
-    // A connection keeps its order, so messages that were overtaken long ago are lost.
+    // A connection delivers in order, so old messages that this message has overtaken are lost.
     const cluster::MessageName first{name.from, 0, 0, 0};
     for (auto each = m_flights.lower_bound(first); each != m_flights.end() && each->first < name;) {
         if (each->second.to != member.id || m_now - each->second.sent < longestOvertaking) {
@@ -252,7 +252,7 @@ Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& d
     forceSend(dropped.message, sink);
     auto flight = m_flights.extract(dropped.message);
     if (!flight) {
-        return {}; // it was sent before this run began
+        return {}; // the message was sent before this run began
     }
     record(sink, [&] {
         Event event{flight.mapped().send, m_now, dropped.message.from, flight.mapped().to,
@@ -281,7 +281,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::ContactCha
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::FaultInjected& disturbed,
                                        trace::EventSink* sink)
 {
-    // A cut or a rule is not why the process ends later.
+    // Remember the action only if it causes a later crash, pause or resume. A cut or a message rule
+    // must not become the cause of a later crash.
     const auto act = findOrRecordAct(disturbed.line, member.id, sink);
     Event line{.kind = Kind::Act, .payload = node::makePayload(node::Text{disturbed.line})};
     const auto verb = faults::actions::actOf(m_plan->about, line).verb;
@@ -321,8 +322,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChange
 
 void ClusterMirror::performEffects(Member& member, EventId step, trace::EventSink* sink)
 {
-    // The durability rule: a message waits for all forced writes up to and including this step's,
-    // even for those that the step makes after it.
+    // The durability rule: a message waits for all forced writes up to and including this step's.
+    // That includes writes which follow the message in the list of effects.
     auto written = member.written;
     for (const auto& effect : m_effects) {
         if (const auto* write = std::get_if<node::Write>(&effect)) {
@@ -381,7 +382,7 @@ void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing,
 {
     const bool replies = !outgoing.name.from;
     if (!replies && m_early.erase(outgoing.name) != 0) {
-        return; // recorded when it arrived
+        return; // the Send event was already recorded when the message arrived
     }
     const auto channel = replies ? Channel::Reply : Channel::Message;
     const auto request = displayedRequestId(outgoing.request);

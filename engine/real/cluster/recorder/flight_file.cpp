@@ -35,10 +35,11 @@ namespace formats = trace::formats;
 
 constexpr std::string_view flightMark("\x89LCFLT\r\n", 8);
 
-/// Far more than a recorder writes into two parts.
+/// The max number of events to replay. This is far more than a recorder writes into two parts.
 constexpr std::uint64_t maxFlightEvents = 16'000'000;
 
-/// inputShape() of releases 0.2 to 0.5, and of release 0.6. They lack the last kinds of Input.
+/// The values of inputShape() in releases 0.2 to 0.5 and in release 0.6. Those releases lack only
+/// the last variants of Input.
 constexpr std::uint64_t releasedInputShapes[] = {0x17315EB394E69FD4ULL, 0xE66E0F191D47B25DULL};
 
 std::uint64_t inputShape()
@@ -59,7 +60,8 @@ bool hasBelievableTimes(const mirror::Input& input)
             || std::ranges::all_of(part->members, near, &mirror::MemberImage::offset));
 }
 
-/// The blocks of a .lightcone file stand between those of the inputs. Its events have a count.
+/// Returns true for a block of inputs. Such blocks are interleaved with those of a .lightcone file,
+/// whose Events blocks always have a nonzero count.
 bool holdsInputs(const formats::BlockHeader& header)
 {
     return header.kind == formats::BlockKind::Events && header.count == 0;
@@ -70,7 +72,8 @@ class FlightReader
 public:
     static Result<FlightReader> open(const std::filesystem::path& path)
     {
-        // The mark comes first: any other file may be larger than the memory.
+        // Check the magic bytes before reading the whole file, because an unrelated file may not
+        // fit in memory.
         const Error isNone{"expected a flight recording header", path.string()};
         Bytes mark(flightMark.size(), '\0');
         if (std::ifstream in(path, std::ios::binary);
@@ -133,7 +136,8 @@ public:
         return found;
     }
 
-    /// Gives the inputs to take() while it returns true. Returns whether it came to the end.
+    /// Passes each input to take() until take() returns false. Returns true if all inputs were
+    /// read.
     bool forEachInput(const Progress& progress, const std::function<bool(mirror::Input&)>& take)
     {
         for (m_position = m_begin; m_position < m_bytes.size();) {
@@ -172,19 +176,21 @@ private:
     }
 
     Bytes m_bytes;
-    std::size_t m_begin = 0; ///< of the first block after the head
+    std::size_t m_begin = 0; ///< the offset of the first block after the head
     std::size_t m_position = flightMark.size();
     FlightHead m_head;
 };
 
-/// Repeats at most so many inputs of a part, after those of the part before it, if that is given.
+/// Replays the inputs of `part`, preceded by those of `before` if that is not null. Stops after
+/// `maximum` inputs, if given.
 session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader& part,
                                 const Progress& progress, std::optional<std::uint64_t> maximum = {})
 {
     mirror::MirroredRun mirrored(plan.plan);
     mirror::ReplayAudit audit;
     const auto take = [&](mirror::Input& input) {
-        // Up to release 0.5, late inputs stood where they arrived.
+        // Releases up to 0.5 stored late inputs in the order of arrival, so their times can go
+        // back.
         input.at = std::max(input.at, mirrored.world().inputTime());
         if (mirrored.inputs() == maximum || mirrored.world().last().value > maxFlightEvents) {
             return false;
@@ -197,7 +203,8 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
         return !audit.firstDivergence();
     };
     if (before != nullptr) {
-        // A part that late inputs have rebuilt begins before the end of the other.
+        // A part that was rebuilt for late inputs overlaps the end of the previous part. So replay
+        // the previous part only up to this part's first input.
         auto begins = Instant::max();
         part.forEachInput({}, [&](const mirror::Input& first) {
             begins = first.at;
@@ -338,17 +345,19 @@ Result<session::Recording> openFlight(const std::filesystem::path& path, const P
     auto before = FlightReader::open(partBefore(path));
     const bool joins = before && part->continues(*before);
     const bool exact = plan && plan->exact;
-    // Repeating steps is quicker than decoding large states.
+    // Use the stored events and states, unless this build can replay the inputs exactly and either
+    // joins two parts or would have to decode large states, which is slower than replaying.
     if (auto transcript = exact && joins ? FlightReader::TranscribedPart() : part->transcript();
         !transcript.file.empty() && !(exact && transcript.hasLargeStates)) {
         auto opened = formats::readLightcone(std::move(transcript.file), path.string(), progress);
         if (opened && !opened->damage && transcript.lastState.value < opened->trace->size()) {
-            // Release 0.5 left the states out when it was 30 s behind.
+            // The recorder of release 0.5 omitted states when it was 30 s behind.
             opened->damage = fmt::format("the recorder fell behind, so only the release that "
                                          "recorded it has the nodes' states after event {}",
                                          transcript.lastState.value);
         }
-        // Without an orderly end, the inputs reach further than the events.
+        // If the recorder did not stop cleanly, the file has inputs beyond its last event. Replay
+        // the inputs instead if that is exact, or if there are no events.
         if (opened && !(opened->damage && (exact || opened->trace->size() == 0))) {
             return session::Recording{.trace = std::move(opened->trace),
                                       .states = std::move(opened->states),

@@ -52,7 +52,8 @@ bool FlightRecorder::isPartDue(std::uint64_t events) const
     if (!m_part) {
         return !folder().empty() && m_now >= m_nextTry;
     }
-    // Each part begins with all states. If they are large, parts are longer.
+    // Each part begins with the states of all nodes. Large states make parts longer, to spread that
+    // cost.
     const auto& settings = m_folder.settings();
     const auto inputBytes = m_part->inputBytes();
     const auto headBytes = m_part->headBytes();

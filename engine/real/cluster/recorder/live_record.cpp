@@ -138,7 +138,8 @@ bool LiveRecord::addMembers(const scenario::parser::PlanPtr& plan)
     }
     m_next.reset();
     m_mirrored = m_mirrored->replayedWith(plan);
-    m_recorder.beginAnew(); // the head of a part has the parameters
+    // The parameters have changed, and they are stored in the head of a part.
+    m_recorder.beginAnew();
     armTriggers();
     return renumbered;
 }
@@ -153,7 +154,8 @@ void LiveRecord::clear()
     armTriggers();
 }
 
-/// The flight recording does not have what the user wrote.
+/// Saves the run as a capture if the user has annotated it, because the flight recording does not
+/// contain annotations.
 void LiveRecord::saveUserNotes()
 {
     if (!m_mirrored->trace()->annotations().upTo(m_mirrored->world().last()).empty()) {

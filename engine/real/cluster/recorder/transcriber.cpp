@@ -13,10 +13,11 @@ namespace {
 
 constexpr std::size_t maxAwaitedStateBytes = std::size_t{2} << 20;
 
-/// An input costs this much even if its node's state is all shared.
+/// The cost of an input whose node's state is entirely shared with the previous state.
 constexpr std::uint64_t minCostPerInput = std::uint64_t{64} << 10;
 
-/// After each step, the writer compares all of the node's state that is not in shared runs.
+/// Estimates the cost of transcribing one input. After each step, the writer compares all parts of
+/// the node's state that are not shared with the previous state.
 std::uint64_t costPerInputOf(const mirror::ClusterMirror& world)
 {
     std::uint64_t compared = 0;
@@ -76,7 +77,8 @@ Bytes Transcriber::flush()
     seal();
     const bool wasFull = isFull();
     auto blocks = advance();
-    // Room for many inputs, so that each does not get a block of its own.
+    // Wait until the backlog has room for many inputs. Otherwise each new input would fill the
+    // backlog again and get a block of its own.
     while (wasFull && m_work.valid() && m_backlog > m_maxBacklog - m_maxBacklog / 64) {
         static_cast<void>(m_work.wait_for(std::chrono::milliseconds(1)));
         blocks += advance();

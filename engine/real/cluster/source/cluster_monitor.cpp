@@ -17,7 +17,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// Sends one request as a client, and returns the answer or the error as a text.
+/// Sends one request as a client, and returns the response or the error as text.
 std::string askAsClient(const AdminClient& admin, const std::string& words)
 {
     if (const auto& why = admin.fullestResponse().terms.whyNoRequests; !why.empty()) {
@@ -157,12 +157,15 @@ void ThreadedMonitor::publish(ClusterHealth health)
 
 void ThreadedMonitor::work()
 {
-    m_admin.setTimeout(m_plan.timeout / 2); // a silent member must not hold up the first picture
+    // Use a short timeout for the first poll, so that a silent member does not delay the first
+    // view.
+    m_admin.setTimeout(m_plan.timeout / 2);
     while (true) {
         const auto next = std::chrono::steady_clock::now() + std::chrono::seconds(1);
         publish(m_tls ? m_admin.healthOrLastKnown()
                       : ClusterHealth{.problems = {m_tls.error().text()}});
-        // On a slow network, not even the greeting may have come.
+        // If no node has responded yet, the network may be too slow even for the greeting, so wait
+        // longer.
         m_admin.setTimeout(m_plan.timeout
                            * (m_admin.fullestResponse().welcome.members.empty() ? 4 : 1));
         std::unique_lock lock(m_mutex);

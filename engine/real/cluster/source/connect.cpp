@@ -27,7 +27,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// What one node says about its cluster.
+/// What one node reports about its cluster.
 struct ProbeResult
 {
     Welcome welcome;
@@ -66,7 +66,7 @@ public:
         m_unwanted = !absent;
     }
 
-    /// The node answered but cannot be used, so waiting does not help.
+    /// Returns true if the node has responded but cannot be used, so that waiting will not help.
     [[nodiscard]] bool unwanted() const { return m_unwanted; }
 
     [[nodiscard]] std::string why() const
@@ -121,7 +121,7 @@ Result<ProbeResult> findCluster(const ConnectPlan& plan, const TlsPtr& tls,
     for (auto& each : explorers) {
         each.stop();
     }
-    io.run_for(milliseconds(50)); // time to send the last frame
+    io.run_for(milliseconds(50)); // give the connections time to send their last frames
     if (found) {
         return std::move(*found);
     }
@@ -132,7 +132,8 @@ Result<ProbeResult> findCluster(const ConnectPlan& plan, const TlsPtr& tls,
     return fail(why);
 }
 
-/// The status says where the members are reached, and whether subscribing would do harm.
+/// Waits for the monitor's first status. The status gives the members' addresses, and shows whether
+/// subscribing would harm the nodes.
 Result<void> awaitStatus(const ClusterMonitor& monitor, Duration timeout, const Progress& progress)
 {
     for (const auto end = steadyNow() + timeout; !progress.cancelled();) {
@@ -155,7 +156,8 @@ Error notRepeatable(const std::string& protocolId, const std::string& software)
                  .code = Error::Code::IncompatibleBuild};
 }
 
-/// The cluster line for these parameters; defaults are left out.
+/// Returns a scenario with only the `cluster` line for these parameters. Default values are
+/// omitted.
 scenario::parser::Scenario scenarioOf(const node::Card& card, const describe::Value& parameters)
 {
     scenario::parser::Scenario scenario;
@@ -260,7 +262,9 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
         return known.error();
     }
     if (const auto left = session::memoryLeft()) {
-        constexpr std::uint64_t memoryPerStateByte = 8; // with disks, keyframes and the recorder
+        // Each byte of state takes about this much memory, including disks, keyframes and the
+        // recorder.
+        constexpr std::uint64_t memoryPerStateByte = 8;
         cluster.connectPlan.maxStateBytes =
             std::min(plan.maxStateBytes, *left / memoryPerStateByte);
     }

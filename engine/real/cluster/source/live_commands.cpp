@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-/// Commands of the user for real nodes.
+/// This file sends the user's commands to real nodes.
 namespace lightcone::real::cluster {
 
 void LiveSource::reportCommandError(const std::string& line, const std::string& why)
@@ -80,7 +80,8 @@ std::optional<std::string> CommandContext::whyNot(const NodeCommand& command) co
             wrong = denied.empty() ? denied : node->name + ": " + denied;
         }
         if (wrong.empty()) {
-            return std::nullopt; // unreachable nodes get the command later: see injectFault
+            // One usable target is enough. injectFault() handles the unreachable targets.
+            return std::nullopt;
         }
         why = why ? why : std::optional(wrong);
     }
@@ -111,7 +112,8 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
         return;
     }
     const auto line = sim::toLine(*action, m_plan->about.names(), m_plan->protocol->card().timers);
-    m_follows = m_follows || !playback.running(); // show the result of the user's act
+    // Follow the newest event, so that the user sees the result of the action.
+    m_follows = m_follows || !playback.running();
     using Kind = NodeCommand::Kind;
     if (command->kind == Kind::Request) {
         performRequest(*command, act.name);
@@ -140,7 +142,8 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
     }
 }
 
-/// areAll: a rule that they lack is gone.
+/// Updates m_rules from the faults that the nodes report. `areAll` is true if `faults` is complete,
+/// so that a rule which is missing from it has been removed.
 void LiveSource::learnRules(const std::vector<FaultInForce>& faults, bool areAll)
 {
     std::erase_if(m_rules, [&](const AddedRule& rule) {
@@ -163,7 +166,7 @@ std::vector<LiveSource::AddedRule>::iterator LiveSource::ruleOf(const std::strin
                                       m_plan->about.names(), {});
         return std::ranges::find(m_rules, line, &AddedRule::line);
     }
-    // No node has reported it yet.
+    // No node has reported the rule yet, so search the rules that this explorer knows.
     if (const auto number = trace::parsedNumber<std::size_t>(nameOrNumber)) {
         return *number >= 1 && *number <= m_rules.size()
             ? m_rules.begin() + static_cast<std::ptrdiff_t>(*number - 1)
@@ -194,7 +197,8 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
     std::string unreached;
     for (const auto target : command.targets) {
         auto* connection = connectionOf(target);
-        // Injected faults end with their process, so such a node needs no repair.
+        // Injected faults end with the process, so it is no error if an exited node misses the
+        // command that ends a fault.
         const bool hasExited =
             connection != nullptr && connection->status().state == session::LiveNode::State::Ended;
         if (connection != nullptr && connection->inject({++m_ids, command.fault, line})) {
@@ -270,7 +274,8 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
     if (load.stop) {
         m_traffic.end = {};
     } else {
-        // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
+        // A cluster that this program did not start may have real data. So traffic uses a key
+        // prefix that does not overwrite the user's keys.
         const auto plan = scenario::parser::liveLoadOf(
             load.settings, *m_plan->protocol, m_plan->about.names(),
             m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-", m_plan->setup);
@@ -289,8 +294,8 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
     m_merge.add(mirror::UserActed{line, {}, {}});
 }
 
-/// Returns nullopt if the request must wait, because the traffic has no rate or all clients are
-/// busy.
+/// Returns the index of an idle client, and adds a client if needed. Returns nullopt if all allowed
+/// clients are busy. Traffic without a rate uses only one client.
 std::optional<std::size_t> LiveSource::idleTrafficClient()
 {
     constexpr std::size_t maxClients = 256;
@@ -325,7 +330,7 @@ void LiveSource::tickClient()
     }
 }
 
-/// Handles an answer to one of our commands; false if the message is something else.
+/// Handles a response to one of this explorer's commands. Returns false for any other message.
 bool LiveSource::handleResponse(NodeId from, const NodeMessage& word)
 {
     const auto take = [&](std::uint64_t id) -> std::optional<PendingCommand> {

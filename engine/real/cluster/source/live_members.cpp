@@ -5,11 +5,12 @@
 
 #include <algorithm>
 
-/// How a live run follows the members that an operator adds.
+/// This file extends a live run with the members that an operator adds.
 namespace lightcone::real::cluster {
 
-/// Whether the run can have the members of a node with these parameters. Nodes hear of a new member
-/// one after the other, and the first that names it makes the run grow.
+/// Returns true if the run has, or can be extended to have, the members of a node with these
+/// parameters. Nodes learn of a new member at different times, and the first node that reports the
+/// member extends the run.
 bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome& welcome)
 {
     const auto known = m_cluster.plan->setup;
@@ -17,7 +18,8 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome
     if (spares == nullptr || *spares == *known->parameters.find("spares")) {
         return true;
     }
-    // The node may be of another release, but the run keeps its other parameters.
+    // Take only `spares` from the node. The node may run another release, and the run keeps its
+    // other parameters.
     const auto& card = m_plan->protocol->card();
     const auto grown =
         describe::parseFields(known->parameters, "spares=" + describe::toText(*spares));
@@ -48,7 +50,7 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome
     return true;
 }
 
-/// Returns whether the events have new numbers.
+/// Adds the new members to the run. Returns true if the events were renumbered.
 bool LiveSource::addMembers()
 {
     m_plan = m_cluster.plan;

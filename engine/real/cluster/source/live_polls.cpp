@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <utility>
 
-/// What a live run does with the status of its nodes.
+/// This file handles the status that a live run polls from its nodes.
 namespace lightcone::real::cluster {
 
 namespace {
 
-/// Inputs wait almost that long for a silent node.
+/// A shorter lag is not reported, because inputs normally wait almost this long for a silent node.
 constexpr Duration minReportedLag = std::chrono::milliseconds(2500);
 
 bool wasCutBidirectionally(const trace::Trace& trace, NodeId a, NodeId b)
@@ -48,7 +48,9 @@ void LiveSource::begin()
     }
 }
 
-/// isLookedAt: the user needs the run that is shown. Returns whether its events have new numbers.
+/// Handles new polls, and switches between the polled run and the replayed run. `isLookedAt` is
+/// true while the user needs the run that is shown, which delays the switch. Returns true if the
+/// shown events were renumbered.
 bool LiveSource::updatePolls(bool isLookedAt)
 {
     if (m_cluster.monitor->round() != m_report.round) {
@@ -91,12 +93,13 @@ bool LiveSource::updatePolls(bool isLookedAt)
     return m_polled && m_polled->doBackgroundWork(userActivity());
 }
 
-/// The trigger goes along, if the other run has what it asks about.
+/// Switches to the polled run or to the replayed run. The capture trigger carries over if its query
+/// is valid for the other run.
 void LiveSource::showPolls(bool shows)
 {
     const auto trigger = captures().status().trigger;
     auto settings = m_cluster.connectPlan.watch;
-    settings.maxEvents /= 10; // each poll keeps a state
+    settings.maxEvents /= 10; // each poll stores a whole state, so keep fewer events
     settings.eventsPerPart /= 10;
     const auto now = realTime();
     m_polled = shows
@@ -142,10 +145,12 @@ void LiveSource::handleMonitorReport()
     for (const auto& fault : faults) {
         injected.push_back({fault.line, fault.by, fault.ending});
     }
-    if (answering > 0) { // a dead tunnel ends no fault
+    // If no node responds, for example because a tunnel is down, the faults are still active.
+    if (answering > 0) {
         report(std::move(injected));
     }
-    // The limit for older releases is only about the moment of subscribing.
+    // The size limit for older releases applies only when subscribing, so it does not end a replay
+    // that is already running.
     if (const auto now = chooseFollowMode(health, m_cluster.connectPlan.maxStateBytes, false);
         m_following.kind != session::FollowStatus::Kind::PollsOnly
         && now.maxBytes != maxLegacyDirectoryBytes) {
@@ -169,14 +174,16 @@ void LiveSource::recordHealth(const ClusterHealth& health)
         invalidate();
     }
     if (userActivity() != session::UserActivity::Away) {
-        invalidate(); // time goes on while the nodes are idle
+        invalidate(); // the displayed time advances even while the nodes are idle
     }
 }
 
-/// A silence is recorded once, and not at all for a spare that has not run.
+/// Adds the members' statuses to the polled run. A member that stops responding is recorded only
+/// once, and a spare that has never run is not recorded.
 void LiveSource::recordPolls(const ClusterHealth& health)
 {
-    const auto known = m_polled->run().trace(); // a new member makes another
+    // Keep this trace alive, because adding a member replaces the run's trace.
+    const auto known = m_polled->run().trace();
     for (auto& poll : pollsOf(health, known->about(), Instant(realTime()))) {
         if (trace::isRemoved(*known, poll.member.id, EventId(known->size()))) {
             continue;
@@ -197,7 +204,7 @@ void LiveSource::recordPolls(const ClusterHealth& health)
     invalidate();
 }
 
-/// A note about the present, for both runs.
+/// Adds a note at the current time to both the polled run and the replayed run.
 void LiveSource::addNote(std::string text)
 {
     if (m_polled) {
@@ -216,7 +223,8 @@ void LiveSource::recordRemarks(Duration reached, Instant at)
     }
 }
 
-/// A member that runs reports its own removal. Of the others, only their peers' status tells.
+/// Records the removals that the status shows. A running member reports its own removal, but the
+/// removal of a stopped member is known only from its peers' status.
 void LiveSource::recordRemovals()
 {
     for (const auto& member : m_report.health.value().members) {
@@ -229,7 +237,8 @@ void LiveSource::recordRemovals()
     }
 }
 
-/// A checkpoint has no faults, so the node's status says which were in force.
+/// Records the faults that were already active when the checkpoint was taken. A checkpoint contains
+/// no faults, so they come from the node's status.
 void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint& checkpoint)
 {
     const auto& health = m_report.health.value();
@@ -250,7 +259,9 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
     }
     if (std::cmp_greater(member->status.inputs, checkpoint.entry) && m_following.bytes == 0
         && m_cluster.connectPlan.fromOldest) {
-        return; // the status may tell of acts that its input log will bring
+        // The status is newer than the checkpoint, so it may reflect heals that the input log will
+        // still deliver.
+        return;
     }
     for (const auto& link : newest.network().links()) {
         const auto* from = health.member(m_plan->about.nameOf(link.from));
@@ -267,10 +278,12 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
     }
 }
 
-/// The run heals a link when one end reports that. The other end may have missed the order.
+/// Restores the cuts that a node still reports although the mirror has healed the link. The mirror
+/// heals a link when one end reports the heal, but the other end may have missed the command.
 void LiveSource::repeatLastingCuts(const ClusterHealth& health)
 {
-    constexpr int minPolls = 4; // the status and the steps do not arrive together
+    // Wait for several polls, because the status and the steps arrive at different times.
+    constexpr int minPolls = 4;
     std::set<std::pair<NodeId, NodeId>> cuts;
     const auto add = [&](NodeId from, NodeId to) {
         if (world().isFollowing(from) && world().isFollowing(to)
@@ -283,7 +296,8 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
         for (const auto& peer : member.status.cutTo) {
             add(id, trace::memberNamed(m_plan->about, peer));
         }
-        for (const auto& name : member.status.cutFrom) { // in either direction
+        // `cutFrom` lists the links that are cut in either direction.
+        for (const auto& name : member.status.cutFrom) {
             const auto peer = trace::memberNamed(m_plan->about, name);
             if (std::ranges::count(member.status.cutTo, name) == 0
                 || (cuts.contains({id, peer})
@@ -308,7 +322,8 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
     }
 }
 
-/// Inputs wait here, and on a slow network also at the nodes.
+/// Returns how far the replay is behind the nodes. Inputs wait in the merge, and on a slow network
+/// also at the nodes.
 Duration LiveSource::replayLag()
 {
     auto maximum = m_merge.backlogAge(realTime());

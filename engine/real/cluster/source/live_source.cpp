@@ -22,14 +22,16 @@ using std::chrono::milliseconds;
 constexpr Duration tickTime = milliseconds(10);
 constexpr Duration liveMoment = milliseconds(250);
 
-// While the user is away. Drawing the window costs far more than repeating the nodes.
+// The intervals that apply while the user is away. Drawing the window costs far more than replaying
+// the nodes.
 constexpr Duration awayTick = milliseconds(200);
 constexpr Duration awayBusySnapshots = std::chrono::seconds(2);
 constexpr Duration awayIdleSnapshots = std::chrono::seconds(15);
 
 constexpr Duration betweenRecorderFlushes = milliseconds(500);
 
-/// With more inputs waiting, the sockets are not read. The nodes then keep their entries.
+/// The sockets are not read while more inputs than this are waiting. The nodes then buffer their
+/// entries.
 constexpr std::size_t maxWaitingInputs = 200'000;
 
 constexpr std::size_t maxMemoryBytes = std::size_t{2} << 30;
@@ -45,7 +47,7 @@ std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
     return ids;
 }
 
-/// Why a run cannot record more events.
+/// Returns why the run cannot record more events, or nullopt if it can.
 std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
 {
     if (mirrored.arena().heapBytes() + mirrored.logInMemory() >= maxMemoryBytes) {
@@ -89,7 +91,7 @@ struct LiveView final : session::SourceView
         return state;
     }
 
-    /// A paused run has more events than it shows.
+    /// A paused run keeps recording, so it has events after the last one that it shows.
     [[nodiscard]] bool hasEvent(EventId event) const override
     {
         return event.value <= mirrored.events;
@@ -121,7 +123,8 @@ struct LiveView final : session::SourceView
 
 void SocketLoop::sleep(Duration maximum)
 {
-    const auto busy = boost::asio::make_work_guard(io); // also when no socket is open
+    // Keep the loop waiting even when no socket is open.
+    const auto busy = boost::asio::make_work_guard(io);
     io.restart();
     if (maximum > Duration{}) {
         io.run_for(maximum);
@@ -153,7 +156,8 @@ LiveSource::~LiveSource() = default;
 void LiveSource::close()
 {
     disconnect();
-    const auto end = realTime() + milliseconds(100); // time to send the last frames
+    // Give the connections time to send their last frames.
+    const auto end = realTime() + milliseconds(100);
     while (realTime() < end) {
         m_loop->sleep(end - realTime());
     }
@@ -243,7 +247,8 @@ void LiveSource::recordAttemptsUntil(Instant reached)
     }
 }
 
-/// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
+/// Applies the inputs whose order is certain. Returns true if it stopped early, because its time
+/// slice is used up.
 bool LiveSource::applyReadyInputs()
 {
     const auto end = realTime() + session::sliceTime;
@@ -281,7 +286,8 @@ bool LiveSource::applyReadyInputs()
 void LiveSource::applyInput(const mirror::Input& input, bool takesLong)
 {
     if (takesLong) {
-        // Inputs get their times as they arrive, so the sockets are read meanwhile.
+        // Apply the input on another thread and keep reading the sockets, because inputs are
+        // timestamped when they are read.
         auto taken = std::async(std::launch::async, [&] { m_record.applyInput(input); });
         while (taken.wait_for(milliseconds(1)) != std::future_status::ready
                && m_merge.pendingCount() < maxWaitingInputs) {
@@ -333,7 +339,8 @@ Duration LiveSource::advance(session::Playback& playback)
     if (m_walker) {
         return advanceHead(playback) ? Duration{} : session::untilWoken;
     }
-    // The run was shortened or is full. Only a breakpoint outlasts the first.
+    // There is no walker, so the run was shortened or is full. After a shortening, a run to a
+    // breakpoint continues. Any other goal stops.
     if (playback.goal().query && !m_whyFull) {
         playback.start(playback.goal(), last(), now());
         start(playback);
@@ -343,7 +350,8 @@ Duration LiveSource::advance(session::Playback& playback)
     return session::untilWoken;
 }
 
-/// Moves the head by one step; false if there is none yet.
+/// Moves the head forward by one step. Returns false if there is no next step yet, or the
+/// playback's end time is reached.
 bool LiveSource::advanceHead(session::Playback& playback)
 {
     auto& world = m_walker->world;
@@ -370,14 +378,16 @@ bool LiveSource::advanceHead(session::Playback& playback)
     return true;
 }
 
-/// Real nodes do not wait for a hand, so the head follows them then.
+/// Real nodes cannot be stepped manually, so for HaltReason::Manual the head follows the newest
+/// event.
 void LiveSource::halt(const session::Playback&, HaltReason why)
 {
     if (m_polled) {
         m_polled->halt(why);
         return;
     }
-    // Another branch has no switch for it, and says that the nodes are not touched.
+    // Stop the traffic when the user switches to another branch. That branch has no control for the
+    // traffic, and tells the user that the real nodes are not affected.
     if (why == HaltReason::OtherBranch && Instant(realTime()) < m_traffic.end) {
         m_traffic.end = {};
         m_merge.add(mirror::UserActed{"load stop"});
@@ -412,20 +422,21 @@ void LiveSource::fillSnapshot(session::Snapshot& snapshot) const
     snapshot.running = snapshot.running || m_follows;
     if (snapshot.running) {
         snapshot.status = {m_follows ? Kind::Following : Kind::RunningOnNodes};
-    } else if (!m_walker) { // it has not stopped at a goal
+    } else if (!m_walker) { // playback has not stopped at a goal
         snapshot.status = m_whyFull
             ? session::Status{Kind::Stopped, *m_whyFull + "; reconnect to continue"}
             : session::Status{Kind::PausedWhileRecording};
     }
 }
 
-/// How long new events may wait until they are shown.
+/// Returns how long new events may wait before they are shown.
 Duration LiveSource::viewInterval() const
 {
     if (userActivity() == session::UserActivity::Away) {
         return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
     }
-    // The window asks for the states of each snapshot, and large ones take long.
+    // The window requests the states of each snapshot, and large states take long to reconstruct.
+    // So the interval grows with that time.
     constexpr int restFactor = 16;
     return std::min<Duration>(restFactor * m_stateTime->load(), milliseconds(500));
 }
@@ -438,7 +449,8 @@ session::SourceViewPtr LiveSource::view(const session::Playback*)
         report(m_polled->status(), view->trace);
         return view;
     }
-    m_record.writeInputs(); // nothing is shown that a crash of this process could lose
+    // Write the inputs first, so that everything the user sees survives a crash of this process.
+    m_record.writeInputs();
     report(m_record.status(), m_record.mirrored().trace());
     m_viewedHead = m_head;
     m_viewedAt = realTime();

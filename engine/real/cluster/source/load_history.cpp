@@ -45,7 +45,7 @@ void LoadHistory::recordCompletion(const LoadOperation& load)
         analysis::history::completeFromReply(m_history, place, load.ended,
                                              answered.body->describe());
     } else {
-        // A refusal means that nothing was done, unless an earlier attempt reached another node.
+        // A refused request had no effect, unless an earlier attempt reached another node.
         const bool failed = answered.answer != node::Answer::Unknown && answered.tries <= 1;
         const auto* refusal = node::payloadIf<node::Refusal>(answered.body.get());
         const bool expired = refusal != nullptr && refusal->reason == node::lostSession;

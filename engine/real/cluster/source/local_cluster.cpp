@@ -23,7 +23,7 @@ struct NodeProcess
     std::unique_ptr<Process> running;
     std::string lastLine{};
 
-    /// Reads its output. Returns false when it has ended.
+    /// Reads the process's output. Returns false once the process has exited.
     bool pollOutput()
     {
         while (running->nextLine()) { }
@@ -74,8 +74,8 @@ Result<void> initialize(const LocalClusterPlan& plan, const PortRange& ports)
         : fail(init->lastLine.empty() ? "'lightcone-node init' has failed" : init->lastLine);
 }
 
-/// Starts, kills and watches the nodes on a thread of its own: a child ends with the thread that
-/// has started it.
+/// Starts, kills and monitors the node processes. This needs a dedicated thread, because a child
+/// process is killed when the thread that started it ends.
 class LocalCluster final : public ProcessSupervisor
 {
 public:
@@ -153,12 +153,13 @@ private:
     LocalClusterPlan m_plan;
     std::optional<PortRange> m_ports; ///< reserved while the nodes may run
     std::mutex m_mutex;
-    Orders m_orders; ///< which node is to run, or not
+    Orders m_orders; ///< node names, each with true to start or false to kill the node
     std::jthread m_thread;
 };
 
-/// A second supervisor could not start nodes that run, and they would end with the first one. So
-/// a directory has one, unless its cluster has just been made on these ports.
+/// Returns the supervisor of the cluster's directory. Sessions share one supervisor per directory:
+/// a second supervisor could not start nodes that are already running, and those nodes would die
+/// with the first. If `ports` is set, the cluster was just created and gets a new supervisor.
 std::shared_ptr<LocalCluster> supervisorOf(const LocalClusterPlan& plan,
                                            std::optional<PortRange> ports)
 {
@@ -175,7 +176,7 @@ std::shared_ptr<LocalCluster> supervisorOf(const LocalClusterPlan& plan,
     return supervisor;
 }
 
-/// The parameter `nodes` in a node's configuration; zero if it has none.
+/// Returns the parameter `nodes` from a node's configuration file, or 0 if it is missing.
 int nodesIn(const std::filesystem::path& configuration)
 {
     const auto file = TomlFile::read(configuration);

@@ -185,8 +185,8 @@ private:
         return fail("the link between a real client and a node cannot be changed");
     }
 
-    /// Reaching one end of the link is enough: it drops outgoing messages and discards
-    /// incoming ones.
+    /// Returns a command for both ends of a link. Reaching one end is enough, because that end
+    /// drops both outgoing and incoming messages.
     static Result<NodeCommand> link(NodeId from, NodeId to, Fault fault)
     {
         if (isClient(from) || isClient(to)) {

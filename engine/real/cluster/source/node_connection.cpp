@@ -54,18 +54,20 @@ void LiveSource::NodeConnection::dial()
                                 source.m_cluster.connectPlan.token);
     plan.hello.to = member.id;
     plan.seed = member.id.value;
-    plan.redial.maxDelay = std::chrono::milliseconds(250); // the run waits for a restarted node
+    // Redial quickly, because the run waits for a restarted node.
+    plan.redial.maxDelay = std::chrono::milliseconds(250);
     m_controlClient.emplace(source.m_loop->io.get_executor(), std::move(plan), *this);
     m_controlClient->start();
 }
 
-/// A spare need not have started, and a removed member has stopped for good.
+/// Returns true if the member is not expected to run: a spare may not have been started, and a
+/// removed member has stopped permanently.
 bool LiveSource::NodeConnection::mayBeAbsent() const
 {
     const auto* member = m_source->m_report.health.value().member(m_member.name);
     const auto* card = m_source->m_plan->setup->member(id());
     const bool isSpare = card != nullptr && card->spare;
-    // The status learns of a new member later than the run does.
+    // A new member may appear in the run before it appears in the status.
     return member == nullptr ? isSpare : member->removed || (isSpare && !member->votes);
 }
 
@@ -76,7 +78,7 @@ void LiveSource::NodeConnection::updateStatus(const NodeStatus& status)
         dial();
     }
     if (!m_counted.empty() && status.inputs < m_counted.back().second) {
-        m_counted.clear(); // it is silent, or has restarted
+        m_counted.clear(); // the node has stopped responding or has restarted
     }
     m_counted.emplace_back(realTime(), status.inputs);
 }
@@ -92,7 +94,8 @@ Duration LiveSource::NodeConnection::replayLag()
     return m_counted.empty() ? Duration::zero() : realTime() - m_counted.front().first;
 }
 
-/// Without the steps of a node that runs, the run would show outages that there are not.
+/// Switches the session to showing only polls. Without the steps of this running node, the replay
+/// would show outages that did not happen.
 Error LiveSource::NodeConnection::fallBackToPolling(std::string why)
 {
     m_usesPolling = true;
@@ -129,7 +132,8 @@ Result<ExplorerMessage> LiveSource::NodeConnection::onOpened(const Welcome& welc
 Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
 {
     m_lastHeard = realTime();
-    // A node counts as connected from its first message, whose terms say which commands it takes.
+    // A node counts as connected from its first message. That message is Terms, which lists the
+    // commands that the node accepts.
     if (m_status.state != session::LiveNode::State::Connected) {
         setState(session::LiveNode::State::Connected, {});
         m_source->m_merge.setSilent(m_status.id, false, m_lastHeard);
@@ -234,12 +238,13 @@ void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, b
 void LiveSource::NodeConnection::checkFollowed()
 {
     if (m_usesPolling && m_controlClient && !m_controlClient->isOpen()) {
-        m_controlClient.reset(); // each new subscription would cost the node a checkpoint
+        // Stop reconnecting, because the node would encode a checkpoint for each new subscription.
+        m_controlClient.reset();
     }
     const auto now = realTime();
     const bool open = m_controlClient && m_controlClient->isOpen();
-    // Nodes send a watermark twenty times a second. While the explorer itself did not run, these
-    // may have waited in the socket.
+    // Nodes send a watermark twenty times a second. If the explorer itself was stalled, watermarks
+    // may be waiting in the socket, so the stall does not count as silence.
     if (const auto pause = now - std::exchange(m_checked, now); pause > trace::silentAfter / 4) {
         m_lastHeard = std::min(m_lastHeard + pause, now);
     }

@@ -11,7 +11,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// Members are listed in the order of their ids.
+/// Returns the member's id. Members are listed in the order of their ids, starting at 1.
 NodeId idAmong(const ClusterHealth& health, const MemberHealth& member)
 {
     return NodeId(static_cast<std::uint32_t>(&member - health.members.data() + 1));
@@ -56,7 +56,9 @@ trace::RunInfo aboutPolled(const trace::RunInfo& whole)
         const auto& field = all.fields[*place];
         if (facet == Facet::Role && field.shape->kind == ShapeKind::Enum) {
             auto roles = std::make_shared<describe::Shape>(*field.shape);
-            roles->enumerators.push_back({"unknown"}); // such as that of a node without its data
+            // For a status whose role the protocol does not define, such as that of a node without
+            // data.
+            roles->enumerators.push_back({"unknown"});
             shape->fields.push_back({field.name, std::move(roles), facet});
         } else if (facet != Facet::Role && all.fieldWith(Facet::Committed)) {
             shape->fields.push_back({field.name, describe::shapeOfKind(ShapeKind::UInt), facet});
@@ -116,11 +118,13 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
 session::FollowStatus chooseFollowMode(const ClusterHealth& health, std::uint64_t maxBytes,
                                        bool fromOldest)
 {
-    constexpr std::uint64_t maxCopied = 16'000'000; // within a heartbeat
-    // So much is repeated in well under a second.
+    // A node can copy this many bytes within one heartbeat interval.
+    constexpr std::uint64_t maxCopied = 16'000'000;
+    // A replay catches up with this much state and this many inputs in well under a second.
     constexpr std::uint64_t quickBytes = 2'000'000;
     constexpr std::uint64_t quickInputs = 50'000;
-    const auto count = [](std::int64_t reported) { // sums of these cannot overflow
+    // Clamp the reported numbers, so that their sums cannot overflow.
+    const auto count = [](std::int64_t reported) {
         return static_cast<std::uint64_t>(
             std::clamp<std::int64_t>(reported, 0, std::int64_t{1} << 50));
     };

@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-/// Simulations that continue from a moment of a live run.
+/// This file starts simulations that continue from a moment of a live run.
 namespace lightcone::real::cluster {
 
 namespace {
@@ -45,8 +45,8 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::ClusterMirror& world)
     return survivors;
 }
 
-/// The live run's invariants, which continue in the simulation. Those that need unknown parts of
-/// the run are not judged, and the run says so.
+/// Returns the live run's invariants, to continue in the simulation. If some states are unknown,
+/// the invariants that need the whole run are suspended, and a note records that.
 analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live,
                                                sim::Simulation& world, trace::EventSink& sink)
 {
@@ -68,7 +68,9 @@ analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live
     return monitor;
 }
 
-/// A simulation has no real clients, polls no status, and hears each node whose state it has.
+/// Records the end of everything that exists only in a live run. The simulation has no real
+/// clients, so their load stops. It polls no status, so the symptoms end. And every node with a
+/// known state becomes reachable.
 void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world,
                        trace::Trace& trace)
 {
@@ -101,7 +103,8 @@ void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world
             note(trace::heardAgainNote, node);
         }
     }
-    // An act is shown with the state before it, which the simulation would lack.
+    // An action is shown with the state before it. This note ensures that the simulation has a
+    // state before its first action.
     note("the simulation begins", {});
 }
 
@@ -117,7 +120,7 @@ Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& na
     const auto asked = std::min(at, m_record.mirrored().world().last());
     auto view = m_record.mirrored().view();
     const auto frame = view.frameAt(asked);
-    at = std::max(asked, frame->world.last()); // a step is never cut in half
+    at = std::max(asked, frame->world.last()); // fork after the end of the step, never inside it
     const auto survivors = survivorsOf(frame->world);
     if (std::ranges::none_of(survivors, [](const auto& each) { return each.node != nullptr; })) {
         return fail("Cannot continue as a simulation: no node's state is known at this event");

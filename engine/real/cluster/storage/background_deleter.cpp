@@ -45,7 +45,8 @@ void BackgroundDeleter::run()
     }
 }
 
-/// Skips the pause if more objects are queued. Otherwise the queue could grow without limit.
+/// Pauses between two portions of freeing. The pause is skipped if more objects are queued, because
+/// otherwise the queue could grow without limit.
 void BackgroundDeleter::pause()
 {
     constexpr auto betweenFrees = std::chrono::milliseconds(1);

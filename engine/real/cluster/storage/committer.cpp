@@ -22,16 +22,16 @@ namespace {
 
 using SteadyClock = std::chrono::steady_clock;
 
-/// How long a lazy write waits for a forced write to join.
+/// How long a lazy write waits for a forced write to share a commit with.
 constexpr auto lazyWait = std::chrono::milliseconds(5);
 
 /// The pause between two portions while a segment is prepared.
 constexpr auto betweenPortions = std::chrono::milliseconds(5);
 
-/// The pause before a file that did not fit is tried again.
+/// The delay before retrying a file for which the disk had no space.
 constexpr auto betweenAttempts = std::chrono::seconds(1);
 
-/// After this much idle time the log records that its last write is durable.
+/// After this much idle time, a mark record confirms that the last commit is durable.
 constexpr auto silenceBeforeMark = std::chrono::milliseconds(20);
 
 } // namespace
@@ -86,7 +86,8 @@ public:
         m_gathered.push_back(std::move(record));
         m_gatheredForced = m_gatheredForced || forced;
         if (!std::exchange(m_gathering, true)) {
-            // Runs after the sends of this turn, which other nodes wait for.
+            // Deferred twice, so that the commit runs after this turn's sends, which other nodes
+            // are waiting for.
             m_turn->defer(
                 [self = shared_from_this()] { self->m_turn->defer([self] { self->endTurn(); }); });
         }
@@ -173,8 +174,8 @@ private:
     struct CommittedBatch
     {
         Batch records;
-        std::optional<CheckpointPlan> checkpoint; ///< of the disk after these records
-        std::uint64_t durable = 0; ///< the number of the last one in the log
+        std::optional<CheckpointPlan> checkpoint; ///< a checkpoint of the disk after these records
+        std::uint64_t durable = 0; ///< the log's number of the last durable record
     };
 
     struct Checkpoint
@@ -185,7 +186,9 @@ private:
 
     // Committing on the executor
 
-    /// On a quick disk, handing the work to a thread would take as long as the commit itself.
+    /// Takes the storage for a commit on the executor, and returns false if the committing thread
+    /// must commit instead. On a fast disk, switching threads would take as long as the commit
+    /// itself.
     bool takeQuickStorage()
     {
         const std::lock_guard guard(m_mutex);
@@ -238,8 +241,8 @@ private:
         }
     }
 
-    /// Waits for a forced write, then returns everything that is queued; nothing when it is time to
-    /// stop.
+    /// Waits for a forced write, or until lazy writes have waited long enough, and returns all
+    /// queued writes. Returns nullopt when the thread must stop.
     std::optional<Batch> nextBatch()
     {
         std::unique_lock lock(m_mutex);
@@ -268,9 +271,10 @@ private:
         return std::exchange(m_queue, takeSpareBatch());
     }
 
-    /// Waits until the maintenance thread has prepared the next segment. A log that grew without
-    /// one could fill the disk, and leave no room for the checkpoint that frees space. If no
-    /// segment fits on the disk, the wait ends, and the node refuses its clients' writes.
+    /// Waits until the maintenance thread has prepared the next segment. Otherwise the current
+    /// segment could grow until the disk is full, leaving no room for the checkpoint that frees
+    /// space. If no segment fits on the disk, the wait ends, and the node refuses its clients'
+    /// writes.
     void waitForSegment()
     {
         std::unique_lock lock(m_mutex);
@@ -297,7 +301,7 @@ private:
         m_storageTaken = false;
     }
 
-    // Owner of the storage
+    // Called by whichever thread has taken the storage
 
     Result<CommittedBatch> commit(Batch batch)
     {
@@ -320,7 +324,7 @@ private:
             keeperWaits = m_keeperWaits;
         }
         if (wasMarked) {
-            m_queued.notify_one(); // wake the thread so that it can write a mark
+            m_queued.notify_one(); // the committing thread must write a new mark when idle
         }
         std::optional<CheckpointPlan> checkpoint;
         if (m_storage->wantsCheckpoint()) {
@@ -386,7 +390,7 @@ private:
         });
     }
 
-    // The executor
+    // Called on the executor
 
     void finish()
     {
@@ -409,14 +413,13 @@ private:
             }
         }
         m_onSynced(m_synced);
-        // Let the messages that waited for this commit leave first.
+        // Deferred, so that the messages which waited for this commit are sent first.
         m_turn->defer([self = shared_from_this()] {
             self->updateWitness();
             self->applyDurableWrites();
         });
     }
 
-    /// Applies the durable writes to m_disk.
     void applyDurableWrites()
     {
         for (auto& records : std::exchange(m_unfolded, {})) {
@@ -427,7 +430,8 @@ private:
         }
     }
 
-    /// Freeing what a large compaction replaces takes long, so another thread does it.
+    /// Applies a record to m_disk. The data that a large compaction replaces is freed on another
+    /// thread, because freeing it takes long.
     void apply(const node::Payload& record)
     {
         if (m_discarding != nullptr) {
@@ -504,8 +508,9 @@ private:
         m_queued.notify_all();
     }
 
-    /// The log holds all acknowledged writes, so the node can continue when the disk has no space
-    /// for another file. Returns false when it is time to stop.
+    /// Waits before retrying a file for which the disk had no space. The node can keep running
+    /// meanwhile, because the log holds all acknowledged writes. Returns false when the thread must
+    /// stop.
     bool waitForDiskSpace(std::optional<Checkpoint> checkpoint)
     {
         std::unique_lock lock(m_mutex);
@@ -517,7 +522,8 @@ private:
 
     void reportDiskSpace(const std::string& whyNone)
     {
-        // The reason names a new file at each attempt, so only the first one is reported.
+        // Report only changes between full and not full. The error text differs at each attempt,
+        // because it names a new file.
         if (std::exchange(m_whyNoSpace, whyNone).empty() != whyNone.empty()) {
             boost::asio::post(m_executor, [self = shared_from_this(), whyNone] {
                 if (!self->m_over && self->m_onDiskSpace) {
@@ -527,7 +533,8 @@ private:
         }
     }
 
-    /// Gives commits priority. Returns false when it is time to stop.
+    /// Pauses the preparation of a segment, to give commits priority. Returns false when the thread
+    /// must stop.
     bool pauseBetweenPortions()
     {
         std::unique_lock lock(m_mutex);
@@ -538,7 +545,7 @@ private:
     const node::Protocol* m_protocol;
     boost::asio::any_io_executor m_executor;
     std::shared_ptr<DeferredTasks> m_turn;
-    const Duration m_quick; ///< commits that are quicker run on the executor
+    const Duration m_quick; ///< commits faster than this run on the executor
     OnSynced m_onSynced;
     OnFailed m_onFailed;
     std::function<void(const std::string&)> m_onDiskSpace; ///< used by the executor only
@@ -556,7 +563,7 @@ private:
     Batch m_gathered; ///< written in this turn
     bool m_gatheredForced = false;
     bool m_gathering = false;
-    bool m_unwitnessed = false; ///< the witness lacks the executor's last commit
+    bool m_unwitnessed = false; ///< true if the witness file lacks the executor's last commit
     bool m_over = false;
 
     std::mutex m_mutex; ///< guards all members below
@@ -569,10 +576,10 @@ private:
     bool m_keeperWaits = false; ///< the maintenance thread is idle
     bool m_maintenanceFailed = false; ///< the last segment or checkpoint could not be written
     bool m_storageTaken = false; ///< a thread is writing to the log
-    bool m_marked = true; ///< a new log needs no mark
+    bool m_marked = true; ///< true if a mark follows the last commit, or the log is new
     SteadyClock::time_point m_lastCommit{};
-    Duration m_lastTook = Duration::max(); ///< duration of the last commit; no commit was measured
-                                           ///< yet
+    /// The duration of the last commit, or Duration::max() before the first commit.
+    Duration m_lastTook = Duration::max();
     std::vector<CommittedBatch> m_done;
     std::optional<Checkpoint> m_checkpoint;
     DiskFault m_fault;

@@ -53,7 +53,8 @@ Result<std::string> saveDiscarded(Filesystem& files, const std::string& director
             return written.error();
         }
         for (std::size_t i = 0; i + maxDiscardedFiles <= names.size(); ++i) {
-            static_cast<void>(files.remove(directory + "/" + names[i])); // or with the next file
+            // Ignore errors: saving the next file tries the removal again.
+            static_cast<void>(files.remove(directory + "/" + names[i]));
         }
     }
     return {boost::system::in_place_value, directory + "/" + name};

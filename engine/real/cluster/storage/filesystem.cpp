@@ -124,7 +124,7 @@ public:
     }
 
 private:
-    /// Returns whether the system has accepted the change.
+    /// Turns direct I/O on or off. Returns true on success.
     bool setDirect([[maybe_unused]] bool direct)
     {
 #if defined(O_DIRECT)
@@ -182,7 +182,8 @@ public:
                 return made.error();
             }
         }
-        // "data/" and "data/." name the directory above them.
+        // Check again: for "data/" or "data/.", the parent that was just created is the same
+        // directory.
         if (std::filesystem::is_directory(path, problem)) {
             return {};
         }

@@ -17,7 +17,7 @@ constexpr const char* parametersName = "fixed-parameters";
 constexpr const char* diskUpdatesName = "replaced-disks";
 constexpr const char* ancestryName = "ancestry";
 
-/// Nothing if the directory has no such file.
+/// Reads and decodes the file. Returns nullopt if the directory has no such file.
 template <class T>
 Result<std::optional<T>> readIfThere(Filesystem& files, const std::string& directory,
                                      const char* name, Result<T> (*decode)(BytesView))
@@ -256,7 +256,7 @@ Result<void> readmit(Filesystem& files, const std::string& directory, const Fold
     if (!before) {
         return before.error();
     }
-    // With a new id, the peers refuse other copies of this directory from now on.
+    // The directory gets a new id, so that the peers refuse its other copies from now on.
     const FolderIdentity next{before->clusters, randomHexId(), std::max(now, before->replaced + 1)};
     const auto kept = saveFooting(files, directory, footing);
     return kept ? saveIdentity(files, directory, next) : kept;

@@ -41,7 +41,7 @@ Bytes frameHead(BytesView magic, std::size_t bodyBytes)
     return out;
 }
 
-/// magic, version, size, body, checksum of all that.
+/// Returns the magic bytes, the version, the body's size and the body, followed by their checksum.
 Bytes framed(BytesView magic, BytesView body)
 {
     auto out = frameHead(magic, body.size());
@@ -105,14 +105,15 @@ std::uint64_t fixedAt(BytesView bytes, std::size_t at, std::size_t size)
     return value;
 }
 
-// A record: checksum 4, size of the body 4, number 8, durable 8, kind 1, body.
+// A record's fields and their sizes in bytes: checksum (4), size of the body (4), record number
+// (8), newest durable record (8), kind (1), and then the body.
 constexpr std::size_t sizeAt = 4;
 constexpr std::size_t numberAt = 8;
 constexpr std::size_t durableAt = 16;
 constexpr std::size_t kindAt = 24;
 
-/// The checksum includes the segment's number, so that a record of an earlier use of the file is
-/// never accepted.
+/// Returns a record's checksum. It includes the segment's number, so that a stale record in a
+/// reused file is never accepted.
 std::uint32_t recordSum(BytesView afterSum, std::uint64_t segment)
 {
     Bytes seed;
@@ -182,15 +183,15 @@ std::optional<FoundRecord> recordAt(BytesView file, std::size_t position, std::u
 RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment,
                       std::uint64_t number)
 {
-    // A damaged size cannot be trusted, so a later record is searched at every byte. Zeros and old
-    // content have smaller numbers and cannot be mistaken for one.
+    // The size of a damaged record cannot be trusted, so look for a later record at every byte
+    // offset. Zeros and stale content have lower record numbers, so they are not mistaken for one.
     const std::uint64_t maxAhead = file.size() / recordHeadBytes;
     const auto rest = file.substr(std::min(position, file.size()));
     const bool stub =
         rest.size() < recordHeadBytes && rest.find_first_not_of('\0') != BytesView::npos;
     auto why = stub ? RecordGap::Torn : RecordGap::Nothing;
     for (auto at = position; at + recordHeadBytes <= file.size(); ++at) {
-        // Most of a prepared segment is zeros, which cannot contain the number.
+        // Skip zeros, which fill most of a prepared segment and cannot be a record number.
         const auto first = file.find_first_not_of('\0', at + numberAt);
         if (first == BytesView::npos) {
             break;
@@ -204,9 +205,10 @@ RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segmen
             continue;
         }
         if (at == position && found == number) {
-            why = RecordGap::Torn; // its header is there, but its body is damaged
+            why = RecordGap::Torn; // the expected header is there, but the checksum fails
         }
-        // Chance bytes can claim a large size. This test spares most of their checksums.
+        // Random bytes can look like a header with a large size. This cheap test avoids computing
+        // most of their checksums.
         const bool plausible = fixedAt(file, at + durableAt, 8) < found;
         const auto record = plausible ? recordAt(file, at, segment) : std::nullopt;
         if (!record) {
@@ -220,12 +222,14 @@ RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segmen
     return why;
 }
 
-/// Builds the file around the bytes of the disk, which can be too large to copy.
+/// Encodes the checkpoint in the buffer that already holds the disk, because the disk can be too
+/// large to copy.
 Bytes encodeCheckpoint(CheckpointImage image)
 {
     auto file = std::exchange(image.disk, {});
     auto fields = describe::toBytes(image);
-    fields.pop_back(); // The disk is the last field; this was its length.
+    // Remove the length of the emptied disk, which is the last field, and append the real length.
+    fields.pop_back();
     ByteWriter(fields).varint(file.size());
     file.insert(0, frameHead(checkpointMagic, fields.size() + file.size()) + fields);
     ByteWriter(file).fixed32(crc32c(file));

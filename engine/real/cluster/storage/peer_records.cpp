@@ -89,7 +89,8 @@ Result<void> PeerRecords::recordPeer(const Hello& hello)
         return {};
     }
     record = {hello.from, hello.incarnation, hello.belongs};
-    record.data.clusterId.clear(); // it has no limit, and a record must fit its sector
+    // The cluster id has no length limit, and the record must fit into its sector.
+    record.data.clusterId.clear();
     const auto written = write(record);
     return written ? m_file->sync() : written;
 }

@@ -104,7 +104,8 @@ public:
         return std::move(m_out);
     }
 
-    /// After run() has succeeded.
+    /// Returns an error if neither a witness nor a clean stop proves that the log is complete. Call
+    /// this after run() has succeeded.
     [[nodiscard]] std::optional<Error> unprovenEnd() const
     {
         if (m_whyNoWitness.empty() || m_isClosed) {
@@ -115,7 +116,7 @@ public:
                                 m_directory, witnessName, m_whyNoWitness, m_record - 1));
     }
 
-    /// What run() had read when it failed.
+    /// Returns the data that run() had read before it failed.
     RecoveredData takePartialResult() { return std::move(m_out); }
 
 private:
@@ -137,7 +138,9 @@ private:
                                 text(m_owner)));
     }
 
-    /// Release 0.1 wrote none. Each release that stores the members writes a witness first.
+    /// Decides whether a missing witness file was lost. Release 0.1 wrote no witness. Every release
+    /// that stores the members writes a witness first, so stored members prove that a witness
+    /// existed.
     Result<void> noteLostWitness()
     {
         const auto members = storedMembers(*m_files, m_directory);
@@ -180,8 +183,8 @@ private:
             fmt::format("was truncated: expected at least {1} bytes, found {0}", bytes, prepared));
     }
 
-    /// A directory without a checkpoint is new, or its first boot was interrupted. Its only segment
-    /// is then empty.
+    /// Starts with an empty disk, for a directory without a checkpoint. Such a directory is new, or
+    /// its first boot was interrupted, so its only segment must be empty.
     Result<void> begin()
     {
         m_out.disk = m_protocol->makeDisk();
@@ -240,7 +243,8 @@ private:
         return {};
     }
 
-    /// Only the data of another build needs described values, which take many times its memory.
+    /// Decodes the disk. Only a disk with the types of another build goes through describe::Value,
+    /// which takes many times as much memory.
     [[nodiscard]] Result<std::unique_ptr<node::Disk>> decodeDisk(BytesView bytes) const
     {
         if (fingerprint(*m_shapes.disk) == fingerprint(*shapesOf(*m_protocol).disk)) {
@@ -285,8 +289,8 @@ private:
         return {};
     }
 
-    /// The first record of the next segment, which is where this one ends; nothing for the last
-    /// segment.
+    /// Returns the number of the next segment's first record, which is where this segment ends.
+    /// Returns nullopt for the last segment.
     Result<std::optional<std::uint64_t>> beginOfNext(std::uint64_t number)
     {
         const auto& segments = m_listing.segments;
@@ -400,13 +404,13 @@ private:
     Owner m_owner;
     std::uint64_t m_minSegmentBytes;
     std::optional<DurabilityWitness> m_witness;
-    std::string m_whyNoWitness; ///< empty if there is one, or never was
+    std::string m_whyNoWitness; ///< empty if the witness was read or never existed
     bool m_isClosed = false; ///< the last record that was read is a Close
     DirectoryListing m_listing;
     RecoveredData m_out;
     StoredShapes m_shapes;
     std::uint64_t m_writes = 0; ///< the fingerprint of the records' type
-    bool m_isOurs = true; ///< whether that is this build's type
+    bool m_isOurs = true; ///< true if the records have this build's type
     bool m_mustBeEmpty = false;
     std::uint64_t m_first = 0; ///< the first segment to read
     std::uint64_t m_expected = 0; ///< the number of the next segment

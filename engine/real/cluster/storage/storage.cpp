@@ -14,13 +14,13 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-// The number of segments that the log fills between two checkpoints, so that in the long run no new
-// files are needed.
+// The max number of spare segments. It covers the segments that the log fills between two
+// checkpoints, so that a node in a steady state creates no new segment files.
 constexpr std::size_t maxSpares = 4;
 constexpr std::size_t portionBytes = std::size_t{256} << 10;
 
-/// Writes and syncs the file's first bytes in small portions, so that a parallel commit does not
-/// wait long. Returns false when `goOn` asks it to stop.
+/// Writes and syncs the first `bytes` bytes of the file in small portions, so that a concurrent
+/// commit does not wait long. Stops and returns false as soon as `goOn` returns false.
 template <class Portion>
 Result<bool> fill(File& file, std::uint64_t bytes, const Storage::ShouldContinue& goOn,
                   Portion portion)
@@ -104,11 +104,12 @@ Result<void> Storage::boot()
             return done.error();
         }
     }
-    // Only now is it sure that the directory is this node's.
+    // Write the identity only now, after recovery has confirmed that the directory belongs to this
+    // node.
     if (const auto kept = saveIdentity(*m_files, m_directory, m_folder); !kept) {
         return kept.error();
     }
-    // The node may have crashed before it kept them.
+    // Save the discarded writes again, because the node may have crashed before it saved them.
     for (const auto& writes : recovered->discarded) {
         if (const auto kept = cluster::saveDiscarded(*m_files, m_directory, writes); !kept) {
             return kept.error();
@@ -117,7 +118,8 @@ Result<void> Storage::boot()
     if (const auto settled = syncLastSegment(recovered->last); !settled) {
         return settled.error();
     }
-    // First, so that a boot on a full disk leaves no new segment behind.
+    // Write the checkpoint's content first, so that a boot that fails on a full disk leaves no new
+    // segment behind.
     const CheckpointPlan plan{m_segmentNumber + 1, m_nextRecord};
     const auto bytes = fillCheckpoint(plan, *m_disk);
     if (!bytes) {
@@ -143,7 +145,8 @@ Result<void> Storage::boot()
             return noted.error();
         }
     }
-    m_requiredFiles[identityName] = {}; // A mark replaces this file.
+    // Require only that the file exists, because marking the directory as outdated replaces it.
+    m_requiredFiles[identityName] = {};
     return recycle(recovered->read);
 }
 
@@ -188,7 +191,8 @@ Result<void> Storage::checkRequiredFile(const std::string& name, const RequiredF
 
 Result<void> Storage::checkFiles()
 {
-    // A checkpoint takes files off the list before it removes them.
+    // Hold the lock throughout. A checkpoint removes files from the list before it deletes them, so
+    // they are never reported as lost.
     const std::lock_guard guard(m_shared);
     for (auto each = m_requiredFiles.begin(); !m_lost && each != m_requiredFiles.end(); ++each) {
         if (const auto same = checkRequiredFile(each->first, each->second); !same) {
@@ -198,8 +202,8 @@ Result<void> Storage::checkFiles()
     return m_lost ? Result<void>(*m_lost) : Result<void>();
 }
 
-/// A crash can leave records that were written but not yet durable. They count from now on, so they
-/// are synced here, and the next segment's head includes them.
+/// Syncs the last segment, because a crash can leave records that were written but are not durable.
+/// The node relies on those records from now on, and the next segment's head counts them.
 Result<void> Storage::syncLastSegment(const std::string& segment)
 {
     if (segment.empty()) {
@@ -209,8 +213,8 @@ Result<void> Storage::syncLastSegment(const std::string& segment)
     return file ? (*file)->sync() : file.error();
 }
 
-/// Every boot writes a new file, so that a damaged one is replaced. The directory is synced with
-/// the checkpoint that follows.
+/// Creates the witness file. Every boot writes a new file, which replaces a damaged one. The
+/// directory is synced later, with the boot's checkpoint.
 Result<void> Storage::beginWitness()
 {
     const auto unfinished = path(std::string(witnessName) + ".new");
@@ -338,7 +342,7 @@ Result<void> Storage::append(RecordKind kind, bool durable)
 
 Result<void> Storage::writeMarkRecord()
 {
-    // No sync: the mark only repeats a fact.
+    // The mark needs no sync, because it only confirms that earlier records are durable.
     return append(RecordKind::Mark, false);
 }
 
@@ -386,14 +390,15 @@ Result<CheckpointPlan> Storage::beginCheckpoint()
 
 Result<void> Storage::writeCheckpoint(const CheckpointPlan& plan, const node::Disk& disk)
 {
-    // Another node may own the directory's name by now.
+    // Check the files before and after writing. If they were moved or deleted, the directory's path
+    // may belong to another node by now.
     auto inPlace = checkFiles();
     const auto bytes = inPlace ? fillCheckpoint(plan, disk) : inPlace.error();
     inPlace = bytes ? checkFiles() : bytes.error();
     return inPlace ? finishCheckpoint(plan, *bytes) : inPlace;
 }
 
-/// Writes the file under another name and returns its size.
+/// Writes the checkpoint under a temporary name and returns its size.
 Result<std::uint64_t> Storage::fillCheckpoint(const CheckpointPlan& plan, const node::Disk& disk)
 {
     CheckpointImage image{m_owner, m_incarnation, plan.segment, plan.firstRecord, {}, 0, 0, {}};
@@ -402,7 +407,7 @@ Result<std::uint64_t> Storage::fillCheckpoint(const CheckpointPlan& plan, const 
     image.diskShape = shapes.add(stored.disk);
     image.writeShape = shapes.add(stored.write);
     image.shapes = shapes.encode();
-    // Room for the likely size, so that the bytes are not copied while they grow.
+    // Reserve the likely size, so that the buffer is not copied as it grows.
     image.disk.reserve(2 * checkpointBytes() + m_limits.checkpointBytes);
     disk.encode(image.disk);
     const auto bytes = encodeCheckpoint(std::move(image));
@@ -420,7 +425,7 @@ Result<std::uint64_t> Storage::fillCheckpoint(const CheckpointPlan& plan, const 
         return BytesView(bytes).substr(at, size);
     };
     if (const auto filled = fill(**file, bytes.size(), always, portion); !filled) {
-        // An unfinished file would only keep a full disk full.
+        // Remove the unfinished file, which would keep a full disk full.
         static_cast<void>(m_files->remove(unfinished));
         return filled.error();
     }
@@ -502,8 +507,8 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
 bool Storage::wantsSegment() const
 {
     const std::lock_guard guard(m_shared);
-    // A checkpoint frees old segments for reuse. So a new segment waits for a small checkpoint. On
-    // a nearly full disk it waits for any checkpoint.
+    // A checkpoint frees old segments for reuse. So no new segment is prepared while a small
+    // checkpoint is being written, or any checkpoint on a nearly full disk.
     const bool checkpointFirst = m_isLowOnSpace || m_checkpointBytes < m_limits.segmentBytes / 2;
     return m_spares.empty() && !(checkpointFirst && m_checkpointing);
 }
@@ -526,8 +531,8 @@ Error Storage::noSpace(std::uint64_t needed) const
                             std::generic_category().message(ENOSPC)));
 }
 
-/// Leaves space for a checkpoint and a boot. A checkpoint is at most as large as the last one and
-/// the log since then.
+/// Returns the size for the next segment, leaving enough free space for a checkpoint and a boot.
+/// The next checkpoint is at most as large as the last checkpoint plus the log since then.
 Result<std::uint64_t> Storage::nextSegmentBytes()
 {
     const auto free = m_files->availableBytes(m_directory);
@@ -581,7 +586,7 @@ Result<std::optional<Storage::SpareSegment>> Storage::makeSpare(std::uint64_t by
     };
     const auto filled = fill(writer, bytes, goOn, portion);
     if (!filled || !*filled) {
-        // An unfinished file would only keep a full disk full.
+        // Remove the unfinished file, which would keep a full disk full.
         static_cast<void>(m_files->remove(unfinished));
         return filled ? Result<std::optional<SpareSegment>>(std::nullopt) : filled.error();
     }
@@ -604,11 +609,13 @@ Result<void> Storage::rotate()
         return inPlace;
     }
     const auto spare = takeSpare();
-    // Without a prepared segment the current one grows: slower, but as safe.
+    // Without a prepared segment, the current segment keeps growing. That is slower, but just as
+    // safe.
     return spare ? startSegment(*spare) : Result<void>{};
 }
 
-/// Writes the head before the file gets its name, so that every segment has a head.
+/// Turns a spare file into the next segment. The head is written before the file is renamed, so
+/// that every segment has a head.
 Result<void> Storage::startSegment(const SpareSegment& spare)
 {
     auto file = m_files->open(path(spare.name));

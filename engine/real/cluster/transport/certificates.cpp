@@ -40,7 +40,7 @@ bool extend(X509* certificate, X509* issuer, int nid, const std::string& value)
     return extension && X509_add_ext(certificate, extension.get(), -1) == 1;
 }
 
-/// A random serial number of 128 bits, so that two authorities never issue the same one.
+/// Gives the certificate a random 128-bit serial number, so that serial numbers never collide.
 bool number(X509* certificate)
 {
     std::array<unsigned char, 16> bytes{};
@@ -102,7 +102,7 @@ KeyPtr privateKeyOf(const Credentials& credentials)
         PEM_read_bio_PrivateKey(readerOf(credentials.key).get(), nullptr, nullptr, nullptr));
 }
 
-/// "DNS:localhost,IP:127.0.0.1"
+/// Returns the hosts as subject alternative names, such as "DNS:localhost,IP:127.0.0.1".
 std::string alternativeNames(const std::vector<std::string>& hosts)
 {
     std::string names;
@@ -185,7 +185,8 @@ Result<Credentials> renewCertificate(const Credentials& authority, const Credent
         return fail("this certificate was issued by a different CA");
     }
     const BioPtr text(BIO_new(BIO_s_mem()));
-    // An authority keeps its serial number, because issued certificates may refer to it.
+    // A CA certificate keeps its serial number, because the certificates that it has issued may
+    // refer to that number.
     if (!text || (X509_check_ca(certificate.get()) == 0 && !number(certificate.get()))
         || X509_gmtime_adj(X509_getm_notAfter(certificate.get()), validity.until.count()) == nullptr
         || X509_sign(certificate.get(), issuerKey.get(), EVP_sha256()) == 0

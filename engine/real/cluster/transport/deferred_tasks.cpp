@@ -7,7 +7,7 @@
 
 namespace lightcone::real::cluster {
 
-/// Tasks keep sockets alive, so they are released together with the io_context.
+/// Destroys the pending tasks when the io_context shuts down, because tasks keep sockets alive.
 class DeferredTasks::Service final : public boost::asio::execution_context::service
 {
 public:
@@ -69,7 +69,8 @@ void DeferredTasks::schedule()
 
 void DeferredTasks::finish()
 {
-    // A request needs five rounds in a Raft leader. Tasks that never end must not starve sockets.
+    // Tasks can defer further tasks: one request takes five rounds in a Raft leader. The limit
+    // keeps an endless chain of tasks from starving the sockets.
     constexpr int maxRounds = 8;
     for (int round = 0; round < maxRounds && !m_tasks.empty(); ++round) {
         runTasks();

@@ -29,7 +29,8 @@ public:
         return m_met ? handleFrame(kind, body) : bufferEarlyFrame(kind, body);
     }
 
-    /// Begins to hear the peer, if it is known to be the member.
+    /// Starts processing the peer's frames, once the sender is verified to be the process at the
+    /// member's address.
     void verifyPeer()
     {
         const auto connection = m_connection.lock();
@@ -97,9 +98,10 @@ public:
         }
     }
 
-    /// Another process claims to be this member. Either the member has restarted, and this
-    /// connection will end, or the member runs twice. Only the answer to a challenge proves the
-    /// latter: a congested link still delivers the frames of a process that has ended.
+    /// Returns a rejection if the Hello comes from another process that claims to be this member.
+    /// Either the member has restarted and this connection will soon end, or the member runs twice.
+    /// Only a response to a challenge proves that it runs twice, because a congested link can still
+    /// deliver the frames of a process that has exited.
     std::optional<Rejected> checkDuplicate(const Hello& hello)
     {
         const auto connection = m_connection.lock();
@@ -121,7 +123,8 @@ public:
     }
 
 private:
-    /// This node's own connection to the peer usually opens a moment later.
+    /// Buffers a frame until the peer is verified. That needs this node's own connection to the
+    /// peer, which usually opens a moment later.
     Result<void> bufferEarlyFrame(FrameKind kind, BytesView body)
     {
         constexpr std::size_t maxBytes = std::size_t{1} << 20U;
@@ -134,7 +137,9 @@ private:
         if (m_early.size() < maxFrames && m_earlyBytes + body.size() <= maxBytes) {
             m_early.emplace_back(kind, body);
             m_earlyBytes += body.size();
-        } else if (kind == FrameKind::Report) { // Later messages may rely on its news.
+        } else if (kind == FrameKind::Report) {
+            // A message may be dropped, but a report may not, because later messages may depend on
+            // it.
             return fail("too many frames have come before " + m_peer.name
                         + " answered at its address: connect again");
         }
@@ -158,9 +163,9 @@ private:
     Hello m_hello;
     Instant m_since = steadyNow();
     bool m_met = false;
-    std::vector<std::pair<FrameKind, Bytes>> m_early; ///< the frames that came before it was met
+    std::vector<std::pair<FrameKind, Bytes>> m_early; ///< the frames received before verification
     std::size_t m_earlyBytes = 0;
-    std::weak_ptr<Connection> m_connection; ///< empty once it has ended
+    std::weak_ptr<Connection> m_connection; ///< empty once the connection has ended
     std::uint64_t m_rival = 0; ///< the boot of another process that claims to be this member
 };
 
@@ -245,7 +250,7 @@ private:
     std::weak_ptr<Host> m_host;
     std::shared_ptr<const std::vector<MemberAddress>> m_members;
     Log m_log;
-    bool m_isOperator; ///< without TLS, every user of the machine is
+    bool m_isOperator; ///< without TLS, every user of the machine is an operator
     const ConnectionPtr m_connection;
     RequestAges m_ages{steadyNow()};
     SendQueueDelay m_sendDelay;

@@ -24,11 +24,11 @@ struct PeerConnections::OutboundConnection
     boost::asio::steady_timer timer;
     std::unique_ptr<Dial> dialing;
     ConnectionPtr connection;
-    std::string lastWhy; ///< the reason of the last failure, to log it only once
-    bool takesReports = false; ///< the connection has wire 2 or later
+    std::string lastWhy; ///< the reason for the last failure, kept so that it is logged only once
+    bool takesReports = false; ///< true if the connection's wire version is 2 or later
     std::uint32_t wire = oldestWire;
-    PeerReport reported; ///< the last one on this connection
-    Instant confirmed{}; ///< by confirmWrites()
+    PeerReport reported; ///< the last report sent on this connection
+    Instant confirmed{}; ///< when confirmWrites() last reported to this peer
     bool awaitsDataReport = false;
     std::uint64_t boot = 0;
     bool removed = false;
@@ -59,7 +59,7 @@ struct PeerConnections::OutboundConnection
     }
 };
 
-/// Peers do not answer on this connection.
+/// Detects when an outbound connection closes. Peers send no frames on such a connection.
 class PeerConnections::CloseReceiver final : public FrameReceiver
 {
 public:
@@ -203,7 +203,8 @@ std::uint64_t PeerConnections::bootOf(NodeId peer) const
 bool PeerConnections::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
 {
     const auto found = m_outbound.find(to);
-    // If its queue had no room for the data report, the next regular report tries again.
+    // No message may be sent before the data report. If the queue had no room for that report, the
+    // next periodic report tries again.
     if (found == m_outbound.end() || !found->second->connection
         || found->second->awaitsDataReport) {
         return false;
@@ -235,7 +236,8 @@ void PeerConnections::confirmWrites(NodeId to)
     }
 }
 
-/// A protocol would repeat such a message for ever, so each type is logged once a minute.
+/// Logs a message that is too large to send. A protocol would resend such a message forever, so
+/// each message type is logged at most once a minute.
 void PeerConnections::logTooLarge(const std::string& peer, const node::Payload& message)
 {
     const auto now = steadyNow();
@@ -340,7 +342,7 @@ void PeerConnections::scheduleRedial(OutboundConnection& outbound, bool wasRejec
             (*self)->dial(*(*self)->m_outbound.at(id));
         }
     });
-    // The failed attempt may be the caller, so it is destroyed later.
+    // The failed attempt may be the caller. It keeps itself alive until its callback returns.
     outbound.dialing.reset();
 }
 

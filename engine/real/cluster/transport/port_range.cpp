@@ -15,8 +15,8 @@ namespace {
 
 using boost::asio::ip::tcp;
 
-// Ranges begin at fixed steps, so that two of them never overlap in part. They lie below the ports
-// that the system gives to outgoing connections: a node that restarts finds its own port free.
+// Ranges start at multiples of a fixed size, so two ranges never overlap partially. They lie below
+// the system's ephemeral ports, so no outgoing connection takes the port of a restarting node.
 constexpr int lowestBase = 15'000;
 constexpr int rangeSize = 200;
 constexpr int rangeCount = 80;
@@ -40,8 +40,8 @@ bool bindTo(tcp::acceptor& acceptor, int port, Sharing sharing)
 
 } // namespace
 
-/// A socket on the base port itself, which no node uses. The system gives that port to one process
-/// only, and takes it back however the process ends.
+/// Reserves a range by binding its base port, which no node uses. The system lets only one process
+/// bind that port, and releases the port however the process ends.
 struct PortRange::Reservation
 {
     boost::asio::io_context io{};
@@ -70,7 +70,8 @@ Result<PortRange> PortRange::reserve(int count)
         if (!bindTo(claim->socket, base, Sharing::Exclusive)) {
             continue;
         }
-        // Nodes that this process starts must not inherit the claim and outlive it.
+        // Node processes must not inherit this socket, or they would keep the range reserved after
+        // this process has ended.
         ::fcntl(claim->socket.native_handle(), F_SETFD, FD_CLOEXEC);
         bool free = true;
         for (int port = base + 1; port <= base + count && free; ++port) {

@@ -59,7 +59,7 @@ public:
 private:
     void shutdown() override
     {
-        // Destroying one connection may destroy others.
+        // Hold all connections first, because destroying one connection may destroy others.
         std::vector<std::shared_ptr<SocketConnection>> open;
         for (auto* wire : wires->all) {
             if (auto held = wire->weak_from_this().lock()) {
@@ -88,7 +88,7 @@ SocketConnection::SocketConnection(Socket socket, TlsPtr tls, const TransportSet
     m_remote.address = remoteAddress(m_socket);
     error_code ignored;
     m_registry->all.insert(this);
-    // Frames are batched here, so the system need not wait for more data.
+    // This class batches frames itself, so Nagle's algorithm would only add delay.
     m_socket.set_option(asio::ip::tcp::no_delay(true), ignored);
     m_socket.non_blocking(true, ignored);
 }
@@ -143,7 +143,7 @@ void SocketConnection::handshake()
     });
 }
 
-/// The handshake is complete and the identity is known; frames may flow.
+/// Checks the other side's identity after the handshake, and starts exchanging frames.
 void SocketConnection::onHandshakeDone()
 {
     std::optional<CertifiedIdentity> certified;
@@ -275,7 +275,7 @@ void SocketConnection::wake()
     }
 }
 
-/// Reports all events, then writes what is queued.
+/// Handles all pending events of the link, then writes the queued frames.
 void SocketConnection::pump()
 {
     if (m_pumping || m_over || !m_link) {
@@ -350,7 +350,7 @@ void SocketConnection::onFrame(const Frame& frame)
     if (!m_receiver) {
         return;
     }
-    // The receiver may drop its own reference during the call.
+    // Hold a reference, because m_receiver may be reset during the call.
     const auto receiver = m_receiver;
     if (auto taken = receiver->onFrame(frame.kind, frame.body); !taken) {
         m_link->close(steadyNow(), taken.error().message);
@@ -401,7 +401,7 @@ void SocketConnection::onRead(const error_code& error, std::size_t count)
         m_link->onBytesReceived(steadyNow(), count);
     }
     if (error) {
-        // Process the frames that arrived before the end.
+        // Process the frames that arrived before the error or the end of the stream.
         pump();
         if (!m_over) {
             m_hasFailed = true;
@@ -416,8 +416,8 @@ void SocketConnection::onRead(const error_code& error, std::size_t count)
     read();
 }
 
-/// True if the read was short, and the last read for this purpose came from this connection too.
-/// Then no more input is expected.
+/// Returns true if no more input is expected soon. That is assumed if the read was short, and the
+/// previous read among the connections with this purpose came from this connection too.
 bool SocketConnection::readsAlone(std::size_t count)
 {
     constexpr std::size_t tlsRecordBytes = 16'384;
@@ -459,8 +459,9 @@ void SocketConnection::flush()
     }
 }
 
-/// Most writes fit into the socket's buffer and need no handler. Returns whether all is written. An
-/// error repeats itself in the asynchronous write that follows.
+/// Tries a synchronous write, because most writes fit into the socket's buffer and need no handler.
+/// Returns true if everything was written. An error is left to the asynchronous write that follows,
+/// which fails in the same way.
 bool SocketConnection::writeAtOnce()
 {
     if (m_stream || m_link->phase() != LinkStateMachine::Phase::Open) {
@@ -486,7 +487,9 @@ void SocketConnection::onWritten(const error_code& error, std::size_t count)
     }
     if (error) {
         m_hasFailed = true;
-        // Frames of a sender that has gone may still wait. Reading finds the end after them.
+        // While reading is suspended, frames from a sender that has exited may still be unread.
+        // Keep the link open: reading will deliver those frames and then find the end of the
+        // stream.
         if (!isSuspended()) {
             m_link->onSocketError(describeError(error));
         }
@@ -501,7 +504,8 @@ void SocketConnection::onWritten(const error_code& error, std::size_t count)
     pump();
 }
 
-/// The timer is rarely moved: it fires early, checks, and waits again.
+/// Arms the timer for the link's next deadline. A timer that is already armed for an earlier time
+/// is left alone, because its handler arms it again.
 void SocketConnection::setTimer()
 {
     if (m_over || !m_link) {
@@ -523,8 +527,9 @@ void SocketConnection::setTimer()
     });
 }
 
-/// Closing a socket with unread bytes resets the connection and would lose the last frames. So it
-/// shuts down the sending side first and discards incoming bytes for a while.
+/// Closes the socket gracefully. Closing a socket with unread bytes resets the connection, and the
+/// other side could lose the last frames. So this shuts down the sending side first, and discards
+/// incoming bytes for a while.
 void SocketConnection::linger()
 {
     error_code error;

@@ -80,7 +80,8 @@ Error inFile(std::string message, const std::string& file)
     return error;
 }
 
-/// OpenSSL's message for a missing file does not name it.
+/// Checks that the file is readable, because OpenSSL's error for a missing file does not name the
+/// file.
 Result<void> readable(const std::string& file, std::string_view what)
 {
     if (file.empty()) {
@@ -128,7 +129,8 @@ Result<void> load(TlsContext& tls, const TlsFiles& files)
     return {};
 }
 
-/// A key outlasts its certificate, which is renewed. So the key identifies the authority.
+/// Returns the SHA-256 fingerprint of each CA's public key in the file. The key identifies a CA,
+/// because it stays the same when the certificate is renewed.
 std::vector<std::string> authoritiesIn(const std::string& file)
 {
     std::vector<std::string> out;
@@ -153,8 +155,8 @@ std::vector<std::string> authoritiesIn(const std::string& file)
     return out;
 }
 
-/// Checks our own certificate as the other side would, to report problems early. Returns when it
-/// expires.
+/// Verifies our own certificate as the other side would, to report problems early. Returns the
+/// earliest expiry time in its chain.
 Result<std::int64_t> verifyOwn(SSL_CTX* context, X509* certificate, const std::string& file)
 {
     STACK_OF(X509)* intermediates = nullptr;
@@ -204,7 +206,8 @@ std::string whyNotVerified(long code)
     }
 }
 
-/// Messages for TLS alerts (RFC 8446, section 6.2) that common mistakes cause.
+/// Returns an explanation for the TLS errors and alerts (RFC 8446, section 6.2) that common
+/// mistakes cause.
 std::string whyByReason(int reason)
 {
     switch (reason) {
@@ -257,7 +260,7 @@ Result<TlsPtr> openTls(const TlsFiles& files)
         return loaded.error();
     }
     auto* certificate = SSL_CTX_get0_certificate(context);
-    // The cluster's authority may itself be an intermediate one.
+    // The cluster's CA may be an intermediate CA, so accept a chain that ends there.
     X509_STORE_set_flags(SSL_CTX_get_cert_store(context), X509_V_FLAG_PARTIAL_CHAIN);
     const auto expires = verifyOwn(context, certificate, files.certificate);
     if (!expires) {
@@ -274,7 +277,8 @@ Result<TlsPtr> openTls(const TlsFiles& files)
     tls->clusterId = own->clusterId;
     tls->authorities = authoritiesIn(files.authority);
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
-    // No session tickets: they would accept a connection without a new certificate check.
+    // Disable session resumption, which would accept a connection without checking its certificate
+    // again.
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(context, 0);
     return tls;

@@ -22,7 +22,7 @@ using boost::system::error_code;
 
 namespace {
 
-/// Takes the same time for a wrong token as for the right one.
+/// Compares tokens in constant time, so that the timing does not reveal the correct token.
 bool sameToken(std::string_view given, std::string_view requested)
 {
     unsigned difference = given.size() == requested.size() ? 0 : 1;
@@ -63,7 +63,8 @@ Result<support::asio::HostAddresses> listeningAddressesOf(const Listener::Plan& 
     return found;
 }
 
-/// Whether the other side has closed the connection, even if its bytes are still unread.
+/// Returns true if the other side has closed the connection, even if some of its bytes are still
+/// unread.
 bool isClosedByPeer(tcp::socket& socket)
 {
     pollfd asked{socket.native_handle(), POLLRDHUP, 0};
@@ -129,7 +130,7 @@ public:
         RemoteIdentity visitor;
         visitor.address = address;
         if (!certified) {
-            // Its token is checked before its Hello is.
+            // onHello() checks the token before the gatekeeper sees the Hello.
             visitor.role = m_plan.roleWithoutTls;
             visitor.name = m_plan.token.empty() ? "" : "token";
             visitor.isAuthenticated = !m_plan.token.empty();
@@ -180,8 +181,9 @@ private:
     {
         error_code error;
         const auto remote = socket.remote_endpoint(error);
-        // Attempts pile up while a node is frozen. On a busy machine their handshakes would take
-        // so long that the newer ones are given up too.
+        // Skip connections that the other side has already closed. They pile up while a node is
+        // frozen, and on a busy machine their TLS handshakes would delay newer connections until
+        // those time out too.
         if (error || (m_plan.tls && isClosedByPeer(socket))) {
             return;
         }
@@ -200,7 +202,7 @@ private:
         const auto& settings = m_plan.settings;
         auto* wire =
             new SocketConnection(std::move(socket), m_plan.tls, settings, weak_from_this());
-        // Counts as closed when the last reference to the connection is gone.
+        // The connection counts towards the limits until its last reference is gone.
         const std::shared_ptr<SocketConnection> shared(
             wire, [weak = weak_from_this(), host](SocketConnection* gone) {
                 delete gone;
@@ -220,7 +222,7 @@ private:
         }
     }
 
-    /// For example, no file descriptors are left: pause, then try again.
+    /// Stops accepting for 100 ms after an error, for example when no file descriptors are left.
     void pauseAccepting(Acceptor& acceptor, const error_code& error)
     {
         m_log(LogLevel::Warning, "cannot accept a connection",
@@ -295,7 +297,7 @@ public:
         startTimeout();
     }
 
-    /// No callback follows.
+    /// Cancels the attempt without calling any more callbacks.
     void cancel()
     {
         m_over = true;
@@ -347,7 +349,7 @@ public:
             return nullptr;
         }
         m_over = true;
-        m_wire.reset(); // the receiver owns it now
+        m_wire.reset(); // the receiver owns the connection now
         const auto self = shared_from_this();
         return std::exchange(m_onOpen, nullptr)(wire, welcome);
     }
@@ -355,7 +357,7 @@ public:
     void onEndedBeforeOpen(const LinkEnded& ended, const std::string&) override
     {
         m_lastGreeting = ended;
-        // Another address may lead to the node, unless the node itself has responded.
+        // Try the host's next address, unless the node itself has rejected the connection.
         if (!m_over && !ended.rejected && m_connector->tryNextAddress()) {
             startTimeout();
         } else {
@@ -394,7 +396,8 @@ private:
         m_wire->startDialed(m_plan.hello);
     }
 
-    /// A failed greeting says more than the addresses that did not connect, so it replaces `why`.
+    /// Reports that the dial has failed. If some address connected but its greeting failed, that
+    /// error replaces `why`, because it is more informative.
     void reportFailure(std::string why)
     {
         if (m_over) {
@@ -427,7 +430,8 @@ private:
     OnFailed m_onFailed;
     asio::steady_timer m_timer;
     std::shared_ptr<support::asio::Connector> m_connector;
-    std::optional<LinkEnded> m_lastGreeting; ///< how the last connection ended before it was open
+    /// Why the last connection ended before its greeting was complete.
+    std::optional<LinkEnded> m_lastGreeting;
     std::shared_ptr<SocketConnection> m_wire;
     bool m_isConnecting = false;
     bool m_over = false;

@@ -10,10 +10,11 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-// The most that one read takes, and the buffer that an idle connection keeps.
+// The buffer offers `readBytes` of free space to each read. An empty buffer that exceeds
+// `keptBytes` is shrunk.
 constexpr std::size_t readBytes = std::size_t{64} << 10;
 constexpr std::size_t keptBytes = std::size_t{256} << 10;
-// The buffer before the other side has greeted.
+// The minimum buffer size, which is enough until the other side's greeting has arrived.
 constexpr std::size_t firstBytes = 2048;
 
 bool isPrintable(char c)

@@ -49,7 +49,9 @@ Input withTimeLeft(RequestReceived input, Duration timeLeft, Duration age)
 Input forWire(Input input, std::uint32_t wire)
 {
     if (wire < admissionWire && std::holds_alternative<RequestDeclined>(input)) {
-        return MessageDropped{}; // Entries have no gaps, and explorers ignore an unknown message.
+        // Older explorers do not know RequestDeclined, and entry numbers must have no gaps. So send
+        // the drop of an unknown message, which explorers ignore.
+        return MessageDropped{};
     }
     if (wire >= deadlineWire) {
         return input;

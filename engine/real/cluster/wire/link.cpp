@@ -88,7 +88,8 @@ std::optional<LinkEvent> LinkStateMachine::onFrame(const Frame& frame)
     }
     switch (frame.kind) {
     case FrameKind::Ping:
-        // One Pong is enough for a sender that pings faster than it reads.
+        // Skip the Pong if the queue is full. A sender that pings faster than it reads needs only
+        // one.
         if (queued() <= m_settings.maxQueuedBytes) {
             push(FrameKind::Pong, {});
         }
@@ -170,7 +171,7 @@ std::optional<LinkEvent> LinkStateMachine::onHello(const Frame& frame)
 void LinkStateMachine::onSocketError(std::string why)
 {
     if (m_phase == Phase::Closing) {
-        // An earlier reason explains more than the broken socket does.
+        // Keep the reason for closing, which is more informative than the socket error.
         end(m_ended->why, m_ended->rejected);
     } else if (m_phase != Phase::Ended) {
         end(std::move(why));
@@ -183,7 +184,7 @@ void LinkStateMachine::setReading(Instant now, bool reading)
     if (reading && !m_reading) {
         m_heard = now;
         m_pinged.reset();
-        m_asked.reset(); // its Pong has waited, and measures no round trip
+        m_asked.reset(); // the Pong waited unread, so it would overstate the round trip
     }
     m_reading = reading;
 }
@@ -361,7 +362,7 @@ void LinkStateMachine::open(Instant now)
     m_reader.setMaxFrameBytes(m_settings.maxFrameBytes);
 }
 
-/// Sends the last frames, then ends.
+/// Queues a Goodbye frame. The link ends once the queued frames are written.
 void LinkStateMachine::beginClose(Instant now, std::string why)
 {
     push(FrameKind::Goodbye, why);

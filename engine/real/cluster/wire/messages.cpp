@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-// Distinguishes another protocol from a damaged Hello.
+// These magic bytes distinguish a connection that speaks another protocol from a damaged Hello.
 constexpr BytesView magic = "LIGHTCONE";
 
 /// Nodes of release 0.1.0 announce a fingerprint that also covers private state and writes. This
@@ -20,7 +20,7 @@ constexpr BytesView magic = "LIGHTCONE";
 struct LegacyFingerprint
 {
     std::uint64_t exchanged; ///< the fingerprint of messages, requests and replies
-    std::uint64_t announced; ///< what 0.1.0 announces for them
+    std::uint64_t announced; ///< the fingerprint that release 0.1.0 announces for these types
 };
 constexpr LegacyFingerprint releasedShapes[] = {
     {0xF48D7352239E9FE6ULL, 0xDFB35C5455F3A4EDULL}, // load_balancer
@@ -32,7 +32,7 @@ constexpr LegacyFingerprint releasedShapes[] = {
     {0x850BC3F72795F2ACULL, 0x28DF99D363941937ULL}, // two_phase_commit
 };
 
-/// Decodes the known members and ignores additional ones of a newer build.
+/// Decodes the known fields, and ignores any fields that a newer build has appended.
 template <class T>
 Result<T> readOpenEnded(BytesView bytes, std::string_view what)
 {
@@ -179,7 +179,8 @@ Bytes toBody(const Hello& hello)
     auto body = withMagic(hello);
     if (hello.origin && hello.belongs != SenderIdentity{}) {
         appendTo(*hello.origin, body);
-        // Long names may leave no room. The first report has the ancestry too.
+        // Omit the ancestry if long names leave no room for it. The first report carries the
+        // ancestry too.
         const auto ancestry = describe::toBytes(hello.ancestry);
         if (!hello.ancestry.empty()
             && frameHeadBytes + body.size() + ancestry.size() <= LinkSettings{}.maxGreetingBytes) {

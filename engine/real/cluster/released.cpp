@@ -13,17 +13,19 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-/// A protocol in an earlier release. New parameters, new fields of the state and new values of
-/// enums come after those that it had.
+/// A protocol as it was in an earlier release. Later releases only append parameters, state fields
+/// and enum values, so the old ones are a prefix of the current ones.
 struct ReleasedProtocol
 {
     std::string_view id;
     std::uint32_t behaviour;
     std::uint32_t parameters;
-    std::string_view lastField; ///< of the state
-    std::uint32_t wire = adjustingWire; ///< its newest wire version; one value up to release 0.5
+    std::string_view lastField; ///< the last field of the state in that release
+    /// The newest wire version of that release. All releases up to 0.5 use the default.
+    std::uint32_t wire = adjustingWire;
 
-    /// Release 0.6 brought both wire 4 and the parameter `release`, which follows the counted ones.
+    /// Release 0.6 introduced both wire version 4 and the parameter `release`, which is encoded
+    /// after the first `parameters` parameters.
     [[nodiscard]] bool hasReleaseParameter() const { return wire >= deadlineWire; }
 };
 constexpr ReleasedProtocol releasedProtocols[] = {
@@ -35,16 +37,16 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"replication", 6, 27, "callers"},
     {"saga", 1, 11, "accepted"},
     {"two_phase_commit", 3, 15, "forgettable"},
-    // Release 0.3, where it differs
+    // The protocols that changed in release 0.3
     {"load_balancer", 2, 45, "operated"},
     {"paxos", 9, 27, "leaderless"},
     {"raft", 8, 19, "feeds"},
     {"replication", 8, 31, "feeds"},
-    // Release 0.4, where it differs
+    // The protocols that changed in release 0.4
     {"load_balancer", 3, 46, "operated"},
     {"partitioning", 5, 22, "leaseUntil"},
     {"replication", 11, 34, "unacknowledged"},
-    // Release 0.5, where it differs
+    // The protocols that changed in release 0.5
     {"partitioning", 6, 24, "averages"},
     {"paxos", 10, 27, "leaderless"},
     {"raft", 9, 20, "feeds"},
@@ -71,7 +73,7 @@ constexpr ReleasedProtocol releasedProtocols[] = {
 
 using Undo = node::StepChange::Undo;
 
-/// The changes since that release that give other steps with these parameters.
+/// Returns the changes since that release which affect the protocol's steps under these parameters.
 std::vector<node::StepChange> changesAfter(const node::Card& card, const ReleasedProtocol& released,
                                            const describe::Value& parameters)
 {
@@ -83,7 +85,8 @@ std::vector<node::StepChange> changesAfter(const node::Card& card, const Release
     return changes;
 }
 
-/// The newest release with that behaviour; empty if this build has it too.
+/// Returns the newest release with the same behaviour as `released`, or an empty string if this
+/// build still has that behaviour.
 std::string_view newestReleaseLike(const node::Card& card, const ReleasedProtocol& released)
 {
     const auto changes = node::stepChangesOf(card);
@@ -94,7 +97,9 @@ std::string_view newestReleaseLike(const node::Card& card, const ReleasedProtoco
         : *std::prev(std::ranges::find(node::knownReleases(), next->release));
 }
 
-/// The parameters that the release had keep their values, and the others get its defaults.
+/// Returns the parameters with which this build replays the steps of an earlier release. Parameters
+/// that the release already had keep their values. Newer parameters get the defaults that match the
+/// release's behaviour.
 ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
                                      const describe::Value& parameters)
 {
@@ -103,7 +108,7 @@ ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProto
         return {parameters};
     }
     auto release = newestReleaseLike(card, released);
-    // The node may itself take the steps of an earlier release.
+    // The node may itself have been configured to behave like an even earlier release.
     if (released.hasReleaseParameter()) {
         const auto all = node::knownReleases();
         release = *std::min(
@@ -124,8 +129,8 @@ ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProto
             std::ranges::count(changes, Undo::Impossible, &node::StepChange::undo) == 0};
 }
 
-/// How many parameters are encoded. The parameter `release` is left out if it is last and empty, so
-/// that explorers of release 0.5 can read the others.
+/// Returns how many parameters are encoded. The parameter `release` is omitted if it is last and
+/// empty, so that explorers of release 0.5 can read the other parameters.
 std::size_t encodedCount(const node::Card& card, const describe::Value& parameters)
 {
     const auto& values = parameters.children();
@@ -144,7 +149,8 @@ describe::ShapePtr stateInRelease(const node::Card& card, const ReleasedProtocol
     return shape;
 }
 
-/// A test pins the types, so this is the number that the release computed.
+/// Returns the fingerprint that nodes of that release announce. It can be computed from the current
+/// types, because a test ensures that the released types do not change.
 std::uint64_t shapesInRelease(node::Card card, const ReleasedProtocol& released)
 {
     card.behaviour = released.behaviour;
@@ -152,7 +158,7 @@ std::uint64_t shapesInRelease(node::Card card, const ReleasedProtocol& released)
     return watchedShapes(card);
 }
 
-/// The release whose nodes announce this number; nullptr if there is none.
+/// Returns the release whose nodes announce this fingerprint, or nullptr if there is none.
 const ReleasedProtocol* releasedOf(const node::Card& card, std::uint64_t shapes)
 {
     const auto* found = std::ranges::find_if(releasedProtocols, [&](const auto& each) {
@@ -185,7 +191,8 @@ Result<describe::Value> decodeState(const node::Card& card, BytesView bytes)
 Result<std::unique_ptr<node::Node>> decodeNode(const node::Protocol& protocol, NodeId self,
                                                const node::SetupPtr& setup, BytesView state)
 {
-    // In place, because a described value takes several times the memory.
+    // Try to decode directly into the node, because a describe::Value takes several times as much
+    // memory.
     auto node = protocol.makeNode(self, setup);
     const auto object = node->object();
     if (!describe::decodeWhole(state, *object.layout, const_cast<void*>(object.address))) {

@@ -19,7 +19,8 @@ Duration scaledToRoundTrip(Duration time, Duration roundTrip)
     return time > Duration::max() / steps.count() ? time : time * steps.count() / defaultSteps;
 }
 
-/// A default of 0 switches something off.
+/// Returns true if the parameter is a duration that scales with the round trip. A default of 0
+/// disables a feature, so such a parameter is not scaled.
 bool followsNetwork(const node::ParameterCard& parameter)
 {
     return parameter.byDefault.kind() == describe::ShapeKind::Duration && parameter.live.empty()
@@ -33,8 +34,9 @@ Duration valueAt(const node::ParameterCard& parameter, Duration roundTrip)
     return maximum != nullptr ? std::min(value, *maximum) : value;
 }
 
-/// The durations that wait for an answer and are not switched off. A shorter default is a pause or
-/// a period, which does no harm if it is short, unless the protocol has no other.
+/// Returns the enabled parameters that are timeouts for a response. A parameter with a short
+/// default is taken to be a pause or a period, which is harmless when too short. If all defaults
+/// are short, the longest counts as a timeout.
 std::vector<const node::ParameterCard*> waitsOf(const node::Card& card,
                                                 const describe::Value& parameters)
 {
@@ -96,7 +98,8 @@ std::string longerTimeouts(const node::Card& card, const describe::Value& parame
                                 [&](const auto* each) { return isShorter(*each, minimum); })) {
         return {};
     }
-    // The nearest multiple gives round numbers.
+    // Round to the nearest multiple of the default round trip, so that the suggested timeouts are
+    // round numbers.
     const auto requested =
         (roundTrip + defaultsRoundTrip / 2) / defaultsRoundTrip * defaultsRoundTrip;
     std::string settings;
@@ -111,7 +114,7 @@ std::string longerTimeouts(const node::Card& card, const describe::Value& parame
 
 node::ClientSettings clientSettingsFor(Duration madeFor, Duration distance)
 {
-    // A request to another node needs TCP, TLS, the greeting and itself.
+    // A request to a new node takes one round trip each for TCP, TLS, the greeting and the request.
     constexpr int roundTripsToAsk = 4;
     constexpr int nodesToAsk = 3;
     node::ClientSettings settings;

@@ -11,10 +11,11 @@ namespace {
 
 constexpr std::size_t sizeSamples = 32;
 
-/// Sums the sizes of the parts that it gets.
+/// Sums the estimated sizes of the parts that it reads.
 struct SizeSampler final : describe::PartReader
 {
-    /// The only way out of Layout::readAll(). Walking a million keys would take a heartbeat.
+    /// Thrown to stop early, because Layout::readAll() has no other way to stop. Walking a million
+    /// keys would take as long as a heartbeat interval.
     struct StopSampling
     {
     };
@@ -47,11 +48,12 @@ std::size_t containerBytes(const describe::Layout& layout, const void* container
             layout.readRun(runs[i], sampler);
         }
     } catch (const SizeSampler::StopSampling&) {
-        // The rest is taken to be alike.
+        // The remaining elements are assumed to have the same average size.
     }
-    constexpr std::size_t nodeOfMap = 200; // allocating one takes as long as copying so much
+    // Allocating one node of a map takes about as long as copying this many bytes.
+    constexpr std::size_t nodeOfMap = 200;
     const auto count = layout.count(container);
-    // An element of a map comes as two parts, but in a run as one pair.
+    // readAll() passes a map's key and value as two parts, but readRun() passes them as one pair.
     const auto parts = count * (hasRuns ? 1 : layout.parts.size());
     return 1 + sampler.bytes * parts / std::max<std::size_t>(sampler.parts, 1)
         + (of == SizeMeasure::Copy && layout.kind == describe::ShapeKind::Map ? count * nodeOfMap
@@ -65,7 +67,8 @@ std::size_t estimatedBytes(describe::Object object, SizeMeasure of)
     using describe::ShapeKind;
     const auto& layout = *object.layout;
     if (layout.kind == ShapeKind::Text) {
-        // A longer text is a snapshot under way, which soon goes.
+        // The cost of a copy is capped at 1 MiB. A longer text is a snapshot in transit, which is
+        // soon freed.
         const auto size = describe::detail::as<std::string>(object.address).size();
         return 1 + (of == SizeMeasure::Copy ? std::min(size, std::size_t{1} << 20) : size);
     }

@@ -26,8 +26,8 @@ int checkedDescriptor(int descriptor)
     return descriptor;
 }
 
-/// One call of a resolver. Its thread signals through a descriptor, because the io_context of a
-/// waiter may be gone by then.
+/// One call of a resolver, on its own thread. The thread signals completion through an eventfd,
+/// because a waiter's io_context may have been destroyed by then.
 struct ResolverCall
 {
     ResolverCall() = default;
@@ -41,7 +41,8 @@ struct ResolverCall
     std::atomic<bool> isDelivered = false;
 };
 
-/// Throws std::system_error if the system has no thread or descriptor left.
+/// Returns the pending lookup of this host, or starts a new one. Throws std::system_error if the
+/// system has no thread or descriptor left.
 std::shared_ptr<ResolverCall> joinOrStartCall(const std::string& host, Resolver resolver)
 {
     static std::mutex mutex;
@@ -57,7 +58,8 @@ std::shared_ptr<ResolverCall> joinOrStartCall(const std::string& host, Resolver 
     std::thread([call, host, resolver] {
         call->result = resolver(host);
         call->isDone = true;
-        ::eventfd_write(call->doneSignal, UINT32_MAX); // each waiter takes 1
+        // Wake all waiters. The eventfd is a semaphore, from which each waiter takes 1.
+        ::eventfd_write(call->doneSignal, UINT32_MAX);
     }).detach();
     return calls[host] = call;
 }

@@ -7,7 +7,8 @@
 namespace lightcone::real::support::hosting {
 namespace {
 
-using Reachability = std::map<NodeId, std::set<NodeId>>; ///< whom each node hears
+/// The nodes from which each node receives messages.
+using Reachability = std::map<NodeId, std::set<NodeId>>;
 
 std::vector<NodeId> inRandomOrder(std::vector<NodeId> nodes, Dice& dice)
 {
@@ -17,7 +18,8 @@ std::vector<NodeId> inRandomOrder(std::vector<NodeId> nodes, Dice& dice)
     return nodes;
 }
 
-/// Each node hears those around it in a ring. With an even majority, some links work one way only.
+/// Arranges the nodes in a random ring, in which each node receives from the majority around it. If
+/// the majority is an even number, some links work in only one direction.
 Reachability ringOfMajorities(const std::vector<NodeId>& nodes, Dice& dice)
 {
     const auto ring = inRandomOrder(nodes, dice);
@@ -31,7 +33,7 @@ Reachability ringOfMajorities(const std::vector<NodeId>& nodes, Dice& dice)
     return hears;
 }
 
-/// The nodes with the fewest links are joined until each hears a majority.
+/// Repeatedly links the nodes with the fewest links, until each node receives from a majority.
 Reachability webOfMajorities(const std::vector<NodeId>& nodes, Dice& dice)
 {
     Reachability hears;

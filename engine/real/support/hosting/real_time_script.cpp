@@ -11,7 +11,7 @@ RealTimeScript::RealTimeScript(std::vector<scenario::parser::PlannedLine> lines,
 
 void RealTimeScript::runDueLines()
 {
-    m_nodes.reset(); // a state can change without an event
+    m_nodes.reset(); // drop the cached states, which can change without an event
     if (m_begin && !m_finished) {
         m_script.runDueLines(*this);
     }

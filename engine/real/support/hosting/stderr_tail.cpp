@@ -11,10 +11,11 @@ namespace {
 
 constexpr std::size_t longestLastWord = 200;
 constexpr std::size_t maxLastLines = 5;
-constexpr std::size_t maxReasonLines = 5; ///< Go names the place in its fourth or fifth
+/// Go prints the location of a panic in the fourth or fifth line.
+constexpr std::size_t maxReasonLines = 5;
 constexpr Duration reasonLasts = std::chrono::seconds(2);
 
-/// How Go, Rust, the JVM, .NET and C++ begin to report a crash.
+/// Returns true if the line starts a crash report of Go, Rust, the JVM, .NET or C++.
 bool beginsCrash(std::string_view line)
 {
     constexpr std::array beginnings{"panic: ", "fatal error: ", "Exception in thread ",
@@ -23,7 +24,8 @@ bool beginsCrash(std::string_view line)
         || (line.starts_with("thread '") && line.find(" panicked at ") != std::string_view::npos);
 }
 
-/// "TypeError: …" of JavaScript and Python, "node.rb:3:in …: … (KeyError)" of Ruby.
+/// Returns true if the line names an exception, such as "TypeError: …" in JavaScript and Python, or
+/// "node.rb:3:in …: … (KeyError)" in Ruby.
 bool namesException(std::string_view line)
 {
     const auto word = line.substr(0, line.find_first_of(": "));
@@ -41,7 +43,7 @@ void StderrTail::add(std::string_view line, Instant now)
     auto kept = describe::asUtf8(describe::utf8Prefix(line, longestLastWord));
     kept += line.size() > longestLastWord ? "…" : "";
     const bool certain = beginsCrash(line);
-    // One crash leads to others, and the first is the reason.
+    // One crash can cause further errors, so keep the first crash report as the reason.
     const bool taken = m_certain && now - m_reasonAt <= reasonLasts;
     if (!taken && (certain || namesException(line))) {
         m_reason = {kept};

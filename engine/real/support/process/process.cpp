@@ -28,8 +28,8 @@ struct Pipe
     Descriptor writes;
 };
 
-/// A pipe that other programs do not inherit. Its descriptors are above 2, because a new process
-/// replaces 0 to 2 by its own streams.
+/// Opens a pipe that other programs do not inherit. Its descriptors are above 2, because a new
+/// process replaces 0 to 2 with its own streams.
 Result<Pipe> openPipe()
 {
     std::array<int, 2> ends{-1, -1};
@@ -52,7 +52,8 @@ void doNotBlock(const Descriptor& end)
     ::fcntl(end.number(), F_SETFL, ::fcntl(end.number(), F_GETFL) | O_NONBLOCK);
 }
 
-/// Everything that the new process needs. It may not allocate memory.
+/// Everything that the child process needs between fork() and exec(), when it must not allocate
+/// memory.
 struct ProgramStart
 {
     const char* file;
@@ -66,7 +67,8 @@ struct ProgramStart
     const User* user;
 };
 
-/// With the system calls themselves: after a fork, the C library's would wait for threads.
+/// Switches to the user with raw system calls. After a fork, the C library's wrappers would wait
+/// for threads that no longer exist.
 bool becomeUser(const User& user)
 {
     return ::syscall(SYS_setgroups, 0, nullptr) == 0 && ::syscall(SYS_setgid, user.group) == 0
@@ -77,15 +79,17 @@ bool becomeUser(const User& user)
 {
     ::setsid();
     const int refusal = start.user == nullptr || becomeUser(*start.user) ? 0 : errno;
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL); // only now, because a change of the user clears it
+    // Set the parent-death signal after changing the user, because that change clears it.
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != start.parent) {
-        ::_exit(127); // the parent has just ended
+        ::_exit(127); // the parent died before prctl() took effect
     }
     ::dup2(start.input, STDIN_FILENO);
     ::dup2(start.output, STDOUT_FILENO);
     ::dup2(start.errors, STDERR_FILENO);
 #ifdef CLOSE_RANGE_CLOEXEC
-    ::close_range(3, ~0U, CLOSE_RANGE_CLOEXEC); // our files and sockets are not the program's
+    // The program must not inherit our files and sockets.
+    ::close_range(3, ~0U, CLOSE_RANGE_CLOEXEC);
 #endif
     sigset_t none;
     ::sigemptyset(&none);
@@ -101,7 +105,8 @@ bool becomeUser(const User& user)
 
 constexpr std::size_t maxGroups = 4096;
 
-/// Without allocating memory. A program that is being killed may still create a file.
+/// Removes the folder without allocating memory. This retries, because a program that is being
+/// killed may still create a file.
 void removeKeptFolder(const char* folder)
 {
     for (int i = 0; i < 20 && ::access(folder, F_OK) == 0; ++i) {
@@ -117,7 +122,8 @@ void removeKeptFolder(const char* folder)
     }
 }
 
-/// Reads the ids of programs from the pipe until it is closed, and then kills their families.
+/// Runs the watchdog process. It reads process ids from the pipe, where a negative id cancels an
+/// earlier one. When the pipe closes, it kills the remaining process trees and removes the folder.
 [[noreturn]] void keepGroups(int orders, const char* folder)
 {
     struct Group
@@ -195,7 +201,8 @@ Watchdog::Watchdog(const std::string& folder)
         for (const auto each : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) {
             ::signal(each, SIG_IGN);
         }
-        // With a copy of another watchdog's pipe, this one would keep that one from ending.
+        // Close all other descriptors. An inherited copy of another watchdog's pipe would keep that
+        // watchdog from seeing its pipe close.
         ::dup2(pipe->reads.number(), STDIN_FILENO);
         ::closefrom(1);
         keepGroups(STDIN_FILENO, folder.c_str());
@@ -260,7 +267,8 @@ Result<std::unique_ptr<Process>> Process::start(const Program& program, const Wa
                              program.user ? &*program.user : nullptr};
     const auto id = ::fork();
     if (id == 0) {
-        if (watchdog != nullptr) { // The parent may be killed before it runs again.
+        // The child registers itself, because the parent may be killed before it runs again.
+        if (watchdog != nullptr) {
             watchdog->watch(::getpid());
         }
         becomeProgram(start);
@@ -326,7 +334,7 @@ void Process::flush()
         } else if (errno == EAGAIN) {
             break;
         } else if (errno != EINTR) {
-            m_input.close(); // it has closed its stdin, or has ended
+            m_input.close(); // the program has closed its stdin, or has exited
         }
     }
     if (!m_input.isOpen()) {
@@ -352,8 +360,9 @@ std::optional<std::string> Process::nextStderrLine()
     return note;
 }
 
-/// The program dies with us, and then its children in other sessions are no longer found. One that
-/// is stopped would stay for ever, so the watchdog gets to know them.
+/// The program dies when this process dies, and its children in other sessions can then no longer
+/// be found. A stopped child would stay forever, so their sessions are registered with the
+/// watchdog.
 void Process::pause() const
 {
     if (m_exitStatus) {
@@ -392,7 +401,7 @@ void Process::reap()
         || info.si_pid == 0) {
         return;
     }
-    // The system does not reuse the process id before waitpid().
+    // Kill the tree before waitpid(), because until then the system cannot reuse the process id.
     killProcessTree(m_id, m_started);
     int status = 0;
     ::waitpid(m_id, &status, 0);
@@ -406,8 +415,8 @@ void Process::reap()
 void Process::wait(std::span<Process* const> processes, Duration maximum)
 {
     using std::chrono::milliseconds;
-    // Other processes may keep a program's output open after it exits, so the poll time-out is
-    // short.
+    // Other processes may keep a program's output open after it exits, so poll() may not signal the
+    // exit. A short timeout makes sure that the exit is noticed.
     constexpr milliseconds longest{50};
     std::vector<pollfd> ends;
     const auto add = [&](const Descriptor& end, short what) {

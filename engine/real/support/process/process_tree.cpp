@@ -21,7 +21,7 @@ namespace {
 class ProcessIds
 {
 public:
-    /// Whether it is new. Beyond the limit, nothing is.
+    /// Adds the id. Returns false if the id is already present or the set is full.
     bool add(int id)
     {
         if (m_count == m_ids.size() || has(id)) {
@@ -62,7 +62,7 @@ void forEachNumbered(const Descriptor& folder, Visit visit)
     }
 }
 
-/// Returns whether a child of that thread is in a session that was not known.
+/// Adds the sessions of the thread's children to `sessions`. Returns true if any session was new.
 bool addSessionsOfChildren(const Descriptor& thread, ProcessIds& sessions)
 {
     const auto list = openForReading(thread.number(), "children");
@@ -82,7 +82,8 @@ bool addSessionsOfChildren(const Descriptor& thread, ProcessIds& sessions)
     return added;
 }
 
-/// Returns whether there may be more to find.
+/// Scans /proc once, adding the processes of the known sessions and the sessions of their children.
+/// Returns true if another scan may find more.
 bool gatherFamily(ProcessIds& sessions, ProcessIds& members, bool stops)
 {
     const auto processes = openForReading(AT_FDCWD, "/proc");
@@ -98,7 +99,8 @@ bool gatherFamily(ProcessIds& sessions, ProcessIds& members, bool stops)
         const auto threads =
             openForReading(openForReading(processes.number(), name).number(), "task");
         forEachNumbered(threads, [&](int threadId, const char* thread) {
-            // A signal to a process goes to one thread, and the others run until that one takes it.
+            // Stop each thread. A signal to a process goes to only one thread, and the other
+            // threads keep running until that thread handles it.
             if (stops) {
                 ::tgkill(id, threadId, SIGSTOP);
             }
@@ -109,7 +111,8 @@ bool gatherFamily(ProcessIds& sessions, ProcessIds& members, bool stops)
     return more;
 }
 
-/// stops: a process that is stopped first starts no other while the rest is looked for.
+/// Returns the processes in the leader's session and in the sessions of its descendants. If `stops`
+/// is true, each process is stopped when it is found, so that it cannot fork during the search.
 ProcessIds findFamily(int leader, bool stops)
 {
     ProcessIds sessions;
@@ -126,7 +129,7 @@ void signalMembers(int leader, const ProcessIds& members, int signal)
             ::kill(id, signal);
         }
     }
-    ::kill(-leader, signal); // this much works without /proc
+    ::kill(-leader, signal); // signalling the process group works even without /proc
 }
 
 } // namespace

@@ -13,7 +13,7 @@ namespace {
 constexpr const char* crlfDiagnostic =
     "its lines end with CRLF, as on Windows: expected LF alone (dos2unix converts the file)";
 
-/// As much of it as the system reads.
+/// Returns the script's first line, limited to the 256 bytes that the kernel reads.
 std::string firstLineOfScript(const std::filesystem::path& file)
 {
     constexpr std::size_t maximum = 256;
@@ -55,7 +55,8 @@ std::optional<std::string> diagnoseScript(const std::filesystem::path& file)
 
 std::optional<std::string> diagnoseScriptExit(const Program& program, int status)
 {
-    // 2 is a shell's status for wrong syntax, the others are for a command that cannot be run.
+    // A shell exits with 2 for a syntax error, and with 126 or 127 for a command that it cannot
+    // run.
     if (status != 2 && status != 126 && status != 127) {
         return std::nullopt;
     }

@@ -41,7 +41,8 @@ IoLoop::~IoLoop() = default;
 
 void IoLoop::runOnce(Duration maximum)
 {
-    // Under load something is always ready, and the caller has work too.
+    // Limits the handlers per call. Under load a handler is always ready, and the caller would
+    // never get to do its own work.
     constexpr int maxHandlers = 64;
     auto& context = m_inner->context;
     if (maximum > Duration::zero() && context.run_one_for(maximum) == 0) {
@@ -60,7 +61,9 @@ Instant IoLoop::now() const
     return Instant(std::chrono::steady_clock::now() - m_inner->begin);
 }
 
-/// Time-outs are set for each request and hardly ever reached, so a later time only moves `due`.
+/// A timeout is set for each request and rarely expires. So postponing the timer only changes
+/// `due`, and does not restart the Asio timer. If the Asio timer fires before `due`, it waits
+/// again.
 struct OneShotTimer::Inner : std::enable_shared_from_this<Inner>
 {
     explicit Inner(asio::io_context& context)
@@ -160,7 +163,7 @@ void DescriptorWatcher::await(int descriptor, Operation what, std::function<void
     using Descriptor = asio::posix::stream_descriptor;
     m_inner->release();
     m_inner->function = std::move(function);
-    AsioError ignored; // the wait then ends at once
+    AsioError ignored; // If assign() fails, the wait completes at once with an error.
     m_inner->descriptor.assign(descriptor, ignored);
     m_inner->descriptor.async_wait(what == Operation::Reading ? Descriptor::wait_read
                                                               : Descriptor::wait_write,
@@ -189,7 +192,7 @@ std::string Address::text() const
 
 Result<Address> readAddress(std::string_view text, std::uint16_t usualPort)
 {
-    // The text is not repeated, because a password may stand in it.
+    // The error does not quote the text, because the text may contain a password.
     const auto wrong = fail("expected an address such as 127.0.0.1:2379");
     const bool brackets = text.starts_with('[');
     const auto end = std::min(text.find(brackets ? ']' : ':'), text.size());
@@ -250,7 +253,7 @@ Result<TlsPtr> loadTls(const TlsFiles& files)
     if (context.use_certificate_chain_file(files.certificate, error)) {
         return unusable(files.certificate, "a certificate in PEM");
     }
-    // Without a callback, OpenSSL would ask on the terminal.
+    // Without a callback, OpenSSL would prompt for the passphrase on the terminal.
     context.set_password_callback([words = files.passphrase](auto, auto) { return words; });
     if (context.use_private_key_file(files.key, asio::ssl::context::pem, error)
         || SSL_CTX_check_private_key(context.native_handle()) != 1) {
@@ -268,11 +271,13 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
     {
     }
 
-    /// Reading and writing do not depend on the family, so the TCP socket takes the descriptor.
+    /// Connects to a Unix socket. The descriptor is stored in the TCP socket object, which works
+    /// because reading and writing do not depend on the address family.
     void dialPath()
     {
         const std::filesystem::path path(address.host);
-        // A socket's name has about 100 bytes, so a longer one is reached through its folder.
+        // A socket path is limited to about 100 bytes. For a longer path, open its folder and
+        // connect through /proc/self/fd.
         const bool fits = address.host.size() < sizeof(sockaddr_un::sun_path);
         const int folder = fits ? -1 : ::open(path.parent_path().c_str(), O_PATH | O_CLOEXEC);
         const auto name = fits
@@ -393,7 +398,8 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
             return;
         }
         std::swap(writing, queued);
-        // After a failed write, reading gets the other side's last words, and then the reason.
+        // A write error is ignored. The read side still receives the peer's last bytes, and then
+        // reports why the connection ended.
         auto done = [self = shared_from_this()](const AsioError&, std::size_t) {
             self->writing.clear();
             self->write();
@@ -435,7 +441,7 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
     TlsPtr tls{};
     std::optional<asio::ssl::stream<TcpSocket&>> secure{};
     std::shared_ptr<support::asio::Connector> connector{};
-    /// Shared, so that a handler lives until it returns.
+    /// Shared, so that a running handler stays alive even if it replaces the handlers.
     std::shared_ptr<const Handlers> handlers = std::make_shared<const Handlers>();
     std::array<char, std::size_t{32} << 10> buffer{};
     Bytes queued{};
@@ -517,7 +523,7 @@ void Connection::setReading(bool reading)
     const bool resumes = reading && !m_inner->mayRead;
     m_inner->mayRead = reading;
     if (resumes) {
-        // A handler that is running may still look at the buffer.
+        // The read is deferred, because a running handler may still be using the buffer.
         asio::post(m_inner->socket.get_executor(), [inner = m_inner] { inner->read(); });
     }
 }
@@ -583,7 +589,7 @@ struct Acceptor::Inner : std::enable_shared_from_this<Inner>
                     return;
                 }
                 if (why) {
-                    // For example, no descriptor is free.
+                    // Accepting can fail temporarily, for example when no file descriptor is free.
                     self->retry.set(std::chrono::milliseconds(50),
                                     [own = self.get()] { own->accept(); });
                     return;
@@ -600,7 +606,8 @@ struct Acceptor::Inner : std::enable_shared_from_this<Inner>
     }
 
     IoLoop& loop;
-    asio::ip::tcp::acceptor reservation; ///< bound while the other one is closed; never listens
+    /// Keeps the port reserved while `acceptor` is closed. It is bound, but never listens.
+    asio::ip::tcp::acceptor reservation;
     asio::ip::tcp::acceptor acceptor;
     std::uint64_t round = 0;
     OneShotTimer retry;

@@ -60,7 +60,8 @@ System::System(node::Card card, const SystemTypes& types, SystemTraits traits)
     if (const auto role = m_card.state->fieldWith(describe::Facet::Role)) {
         auto& roles = m_card.pictures.roles;
         for (const auto& each : m_card.state->fields[*role].shape->enumerators) {
-            if (each.tone == describe::Tone::Strong) { // it may have been replaced meanwhile
+            // Show a stale leader as "leader?", because it may have been replaced since the poll.
+            if (each.tone == describe::Tone::Strong) {
                 roles.insert(roles.begin(), {each.name, "age", each.name + "?"});
             }
         }

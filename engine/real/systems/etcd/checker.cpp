@@ -11,10 +11,10 @@ namespace {
 using analysis::checkers::raft::Action;
 using analysis::checkers::raft::NodeFact;
 
-/// Streams that have ended are not announced, so only a member's newest ones are kept.
+/// The checker is not told when a stream ends, so it keeps only each member's newest streams.
 constexpr std::size_t maxStreams = 256;
 
-/// What a message says of its sender, apart from what earlier ones said.
+/// Fills a NodeFact with what a single message reveals about its sender.
 struct SenderFacts
 {
     NodeFact& fact;
@@ -26,12 +26,12 @@ struct SenderFacts
         fact.role = analysis::checkers::raft::Role::Leader;
     }
 
-    /// It asks for the next term, and has not begun it.
+    /// A pre-vote request carries the next term, which the sender has not started yet.
     void operator()(const RequestPreVote& request) const
     {
         fact.term = request.term == 0 ? std::nullopt : std::optional(request.term - 1);
     }
-    /// A yes repeats the term that was asked for.
+    /// A granted pre-vote echoes the requested term, so it does not reveal the voter's own term.
     void operator()(const PreVote& vote) const
     {
         fact.term = vote.granted ? std::nullopt : std::optional(vote.term);
@@ -56,7 +56,7 @@ struct SenderFacts
         leads(append.term);
         fact.commit = append.leaderCommit;
     }
-    /// Its commit index is capped for the follower, so it is not the leader's.
+    /// Ignores the heartbeat's commit index, because the leader caps that index for each follower.
     void operator()(const Heartbeat& beat) const { leads(beat.term); }
     void operator()(const InstallSnapshot& snapshot) const { leads(snapshot.term); }
     void operator()(const TimeoutNow& order) const { leads(order.term); }
@@ -68,8 +68,9 @@ struct SenderFacts
     void operator()(const OtherMessage&) const { }
 };
 
-/// A member writes to several streams at once, and we may read them in any order. So a message is
-/// only compared with the one before it on its own stream, and with the member's earlier lives.
+/// Checks Raft's rules on etcd's messages. A member writes to several streams at once, and the
+/// proxy may read them in any order. So a message is compared only with the previous message on the
+/// same stream, and with the member's term before its last restart.
 class RaftChecker final : public Checker
 {
 public:
@@ -98,7 +99,7 @@ public:
     }
 
 private:
-    /// The log of a member reaches at least so far, since a moment in `term`.
+    /// A lower bound on a member's log: during `term`, the member acknowledged entries up to `end`.
     struct KnownLog
     {
         Term term = 0;
@@ -107,9 +108,10 @@ private:
 
     struct Sender
     {
-        std::map<std::uint64_t, NodeFact> streams{}; ///< the newest term and commit index of each
-        NodeFact highest{}; ///< its highest term
-        NodeFact lastLife{}; ///< the same before its newest restart
+        /// The newest term and commit index seen on each stream.
+        std::map<std::uint64_t, NodeFact> streams{};
+        NodeFact highest{}; ///< the fact with the member's highest term
+        NodeFact lastLife{}; ///< `highest` at the member's last restart
         KnownLog log{};
         Term changedIn = 0; ///< the highest term of a leader that may have changed its log
     };
@@ -144,7 +146,8 @@ private:
         }
     }
 
-    /// Keeps what the message shows of logs, and adds to a vote what is known of both.
+    /// Records what the message reveals about the members' logs. If the message is a vote, adds the
+    /// known log ends of the voter and the candidate to the fact.
     void addLogs(NodeFact& fact, Sender& member, const Message& message)
     {
         const auto term = *fact.term;
@@ -172,7 +175,8 @@ private:
         }
     }
 
-    /// A later leader may replace entries by older ones.
+    /// Records the term of a leader that sent entries or a snapshot to the member. A later leader
+    /// may overwrite the log, so the log end that is known from an earlier term no longer holds.
     static void doubtLog(Sender& member, const Message& message)
     {
         if (const auto* append = std::get_if<AppendEntries>(&message)) {
@@ -184,7 +188,8 @@ private:
 
     analysis::checkers::raft::RaftRuleChecker m_checker;
     std::map<NodeId, Sender> m_members;
-    std::map<Term, Index> m_firstOfTerm; ///< from here on, its leader's entries have this term
+    /// For each term, the first index at which its leader was seen to send an entry of that term.
+    std::map<Term, Index> m_firstOfTerm;
     std::map<std::pair<NodeId, Term>, analysis::checkers::raft::LogEnd> m_candidates;
 };
 

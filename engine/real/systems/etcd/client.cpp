@@ -9,7 +9,7 @@
 namespace lightcone::real::systems::etcd {
 namespace {
 
-/// The call of the gateway for a request. Base64 needs no escapes.
+/// Builds the HTTP call to etcd's gateway for a request. Base64 needs no JSON escaping.
 struct GatewayCall
 {
     HttpClient::Request operator()(const kv::Put& put) const
@@ -46,7 +46,7 @@ struct GatewayCall
     }
 };
 
-/// Of a RangeResponse. Nothing if it cannot be read.
+/// Converts a RangeResponse to a result. Returns nullopt if the value is not valid Base64.
 std::optional<kv::Result> valueFound(const boost::json::value& range, kv::Outcome ifThere)
 {
     const auto& pairs = jsonList(jsonAt(range, "kvs"));
@@ -83,7 +83,7 @@ std::optional<kv::Result> resultOf(const Request& request, const boost::json::va
         : valueFound(jsonAt(parts.front(), "response_range"), kv::Outcome::Mismatch);
 }
 
-/// Whether etcd says this only of a write that has not entered a log.
+/// Returns true if etcd gives this error only for a write that has not entered any log.
 bool isCertainRefusal(std::string_view complaint)
 {
     constexpr std::array<std::string_view, 4> certain{

@@ -8,8 +8,8 @@
 namespace lightcone::real::systems::etcd {
 namespace {
 
-/// A longer log or a higher commit index is recorded at once this often in a row, and then once in
-/// each `growthTime`. The next poll records the rest.
+/// Rate limit for states in which only the log or the commit index has grown: a burst of
+/// `growthsInARow` states, and then one per `growthTime`. The next poll records any skipped growth.
 constexpr int growthsInARow = 100;
 constexpr Duration growthTime = std::chrono::milliseconds(50);
 
@@ -34,7 +34,8 @@ public:
         return index >= m_first && index <= last() && at(index).term == term;
     }
 
-    /// As a follower does it. Returns whether that has changed the log.
+    /// Stores the entry as a follower would, truncating a conflicting suffix. Returns true if the
+    /// log has changed.
     bool put(Index index, const Entry& entry)
     {
         if (index < m_first || (has(index, entry.term) && !isUnseen(at(index)))) {
@@ -53,7 +54,8 @@ public:
         return true;
     }
 
-    /// A leader may have entries that it has not sent to anybody.
+    /// Extends the log to `index` with placeholders. They stand for entries that no message has
+    /// shown, for example entries that a leader has not sent yet.
     void reach(Index index, Term term)
     {
         while (last() < index && index - last() < maxKept) {
@@ -61,7 +63,8 @@ public:
         }
     }
 
-    /// A gap makes the entries before it unknown too.
+    /// Truncates the log after `index`. If `index` is outside the known range, discards all known
+    /// entries, because this class cannot represent a gap.
     void endAt(Index index)
     {
         if (index > last() || index < m_first) {
@@ -79,7 +82,7 @@ private:
     Index m_first = 1;
 };
 
-/// Counting on from it could overflow.
+/// Returns true if the message has a log index so large that adding to it could overflow.
 bool hasAbsurdIndex(const Message& message)
 {
     const auto* append = std::get_if<AppendEntries>(&message);
@@ -92,15 +95,17 @@ bool hasAbsurdIndex(const Message& message)
         > Index{1} << 62U;
 }
 
-/// Believes what a member sends, and a poll unless a message is newer. What a member receives says
-/// nothing about it, except for votes.
+/// Derives each member's state from the messages that it sends and from polls. A poll is trusted
+/// unless a message is newer. A received message does not change the receiver's role or term; it
+/// only updates bookkeeping, such as the votes received and a leader's match indices.
 class WireObserver final : public MessageObserver
 {
 public:
     explicit WireObserver(const ClusterLayout& layout)
         : m_members(layout.sites.size())
     {
-        // Each founder writes these itself, so no message has them.
+        // Each founding member writes the initial "add member" entries itself, so they appear in no
+        // message.
         for (auto& member : m_members) {
             for (Index index = 1; index <= m_members.size(); ++index) {
                 member.log.put(index, {1, Chore{"add member"}});
@@ -158,7 +163,8 @@ public:
             && of(state.leader).state.term == state.term) {
             copyLog(member, of(state.leader), state.commitIndex);
         }
-        if (m_members.size() == 1) { // it sends no message that would show an entry or its term
+        // A single member sends no messages, so its entries and their terms are never seen.
+        if (m_members.size() == 1) {
             member.log.reach(state.commitIndex, 0);
         }
         settle(member);
@@ -185,12 +191,12 @@ private:
     {
         State state{};
         ObservedLog log{};
-        Index settled = 0; ///< up to here, no message can change its log
-        Term led = 0; ///< its newest term as a leader
+        Index settled = 0; ///< no message can change the log up to this index
+        Term led = 0; ///< the newest term in which the member was leader
         Instant changedAt{}; ///< when a message last changed its role, term or leader
-        Term matchedIn = 0; ///< in this term, its log is its leader's up to `matched`
+        Term matchedIn = 0; ///< in this term, the log equals the leader's up to `matched`
         Index matched = 0;
-        Index reportedCommit = 0; ///< by the newest AppendEntries that it has received
+        Index reportedCommit = 0; ///< the commit index in the last AppendEntries received
     };
 
     [[nodiscard]] bool isMember(NodeId id) const { return id && id.value <= m_members.size(); }
@@ -230,8 +236,9 @@ private:
         m_change = Change::Role;
     }
 
-    /// Returns whether the message is of its present term. A leader that has stepped down does not
-    /// lead that term again, so its late messages change no role.
+    /// Records that the member is the leader of `term`, and returns true if that is its current
+    /// term. A leader that has stepped down never leads the same term again, so its late messages
+    /// do not change its role.
     bool leads(NodeId id, Term term)
     {
         auto& member = of(id);
@@ -334,7 +341,8 @@ private:
         }
     }
 
-    /// The member has that entry. Logs that share an entry are equal up to it.
+    /// Records that the member's log has an entry with this index and term. Logs that share an
+    /// entry are equal up to that entry, so the prefix is copied from a member known to have it.
     void learnLog(ObservedMember& member, Index index, Term term)
     {
         if (index < member.log.first() || member.log.has(index, term)) {
@@ -350,7 +358,7 @@ private:
         }
     }
 
-    /// Those after one index, and up to another.
+    /// Copies the entries with indices in (after, end] to the member's log.
     void copyEntries(ObservedMember& member, const ObservedLog& from, Index after, Index end)
     {
         for (auto index = std::max(after, from.first() - 1); index < std::min(end, from.last());) {
@@ -359,7 +367,7 @@ private:
         }
     }
 
-    /// The member's log is the leader's up to that index.
+    /// Records that the member's log equals the leader's log up to index `end`.
     void copyLog(ObservedMember& member, const ObservedMember& leader, Index end)
     {
         if (member.matchedIn != leader.state.term) {
@@ -385,7 +393,8 @@ private:
         }
     }
 
-    /// An entry that it has applied is final, once a message has shown it.
+    /// Advances `settled` over the entries that the member has applied, which are final. Stops at
+    /// the first entry that no message has shown yet.
     static void settle(ObservedMember& member)
     {
         const auto& log = member.log;
@@ -397,7 +406,7 @@ private:
     }
 
     std::vector<ObservedMember> m_members;
-    Change m_change = Change::None; ///< by the event that is being seen
+    Change m_change = Change::None; ///< what the current event has changed
     Instant m_now{};
     Instant m_growthsFrom = Instant() - growthsInARow * growthTime;
 };

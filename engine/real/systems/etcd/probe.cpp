@@ -16,11 +16,11 @@ namespace {
 
 namespace json = boost::json;
 
-/// Members, alarms and the size of the database are asked for less often than Raft's status.
+/// Members, alarms and the database size are polled less often than Raft's status.
 constexpr Duration slowPollInterval = std::chrono::seconds(1);
 constexpr std::size_t maxEtcdMembers = 64;
 
-/// A login that cannot be committed takes the whole patience of its poll.
+/// The pause before the next login. A login that etcd cannot commit uses up the poll's timeout.
 constexpr Duration afterFailedLogin = std::chrono::seconds(10);
 
 std::string shortString(const json::value& value)
@@ -51,8 +51,8 @@ ReportedMember knownMemberOf(const json::value& member)
     return known;
 }
 
-/// The status names alarms among its errors: "memberID:7 alarm:NOSPACE ". The call for alarms
-/// would write an entry to the log.
+/// Extracts the alarms from the errors in the status, such as "memberID:7 alarm:NOSPACE ". etcd's
+/// own alarm call is avoided, because it writes an entry to the log.
 std::vector<std::string> alarmsIn(const json::value& status)
 {
     std::vector<std::string> alarms;
@@ -75,9 +75,10 @@ bool errorContainsAny(const HttpClient::Response& answer,
         words, [&complaint](auto each) { return complaint.find(each) != std::string::npos; });
 }
 
-/// Reads /debug/vars, which has Raft's own status, and the gateway's status and list of members.
-/// One of the two sources is enough. Either can be switched off, and the gateway may want a login,
-/// which needs a quorum, or the user root. The state then says what is unknown.
+/// Polls two sources: /debug/vars, which has Raft's own status, and the gateway, which has a status
+/// and the member list. One source is enough, because either can be disabled. The gateway may also
+/// require the user root, or a login, which needs a quorum. If a source is unavailable, the state
+/// lists what is unknown.
 class StatusProbe final : public Probe
 {
 public:
@@ -119,7 +120,8 @@ private:
                         milliseconds(1));
     }
 
-    /// A server could repeat our password. So with one, only etcd's own words are passed on.
+    /// Builds the error for a refused call. A server could echo our password, so if a password is
+    /// set, the server's text is included only if it is one of etcd's known messages.
     [[nodiscard]] Error refusal(std::string_view what, const HttpClient::Response& answer) const
     {
         constexpr std::array<std::string_view, 5> harmless{
@@ -164,7 +166,8 @@ private:
         }
     }
 
-    /// said: null if the call was refused. The members that are known stay so.
+    /// Stores the response to a call and continues the poll. `text` is null if the call was
+    /// refused; the previous alarms or member list are then kept.
     void keep(Call which, json::value text)
     {
         if (which == Call::Status) {
@@ -188,7 +191,8 @@ private:
         }
     }
 
-    /// Only when etcd demands it: it needs a leader for that, and notes it in its log.
+    /// Logs in after etcd has demanded it. The probe never logs in unasked, because a login needs a
+    /// leader and adds an entry to etcd's log.
     void logIn(Call which, const HttpClient::Response& demand)
     {
         const auto& contact = m_http.contact();
@@ -232,7 +236,7 @@ private:
         }
     }
 
-    /// Only our own members are asked for their data.
+    /// Finishes the poll. If Lightcone started the member, reads its stored keys first.
     void conclude()
     {
         if (!m_http.contact().isOurs) {
@@ -241,7 +245,8 @@ private:
         }
         m_http.send({"/v3/kv/txn", m_store.requestBody()}, timeLeft(),
                     [this](const HttpClient::Response& answer) {
-                        // An answer that is too long leaves only the store unknown.
+                        // Only a timeout fails the poll. Another failure, such as an oversized
+                        // response, just leaves the store unknown.
                         if (answer.status == 0 && timeLeft() <= std::chrono::milliseconds(1)) {
                             finish(answer.failure);
                             return;
@@ -256,7 +261,7 @@ private:
         return id.empty() || id == "0" ? NodeId() : m_resolve(id);
     }
 
-    /// Returns the id of its leader.
+    /// Fills the state from Raft's status, and returns etcd's id of the member's leader.
     std::string readRaft(State& state) const
     {
         const auto role = jsonString(jsonAt(m_raft, "raftState"));
@@ -335,7 +340,8 @@ private:
             read.symptoms.push_back({"noLeader", "", "", "it knows no leader"});
         }
         if (state.members.size() == 1 && m_store.revision() > 0) {
-            read.changes = {m_store.revision()}; // it sends no message that would show a write
+            // A single member sends no messages that would reveal writes, so use the revision.
+            read.changes = {m_store.revision()};
         }
         read.state = describe::toValue(state);
         return read;
@@ -354,13 +360,13 @@ private:
     MemberResolver m_resolve;
     std::function<void(Result<MemberStatus>)> m_done;
     Instant m_deadline{};
-    bool m_triedPassword = false; ///< in this poll
+    bool m_triedPassword = false; ///< true once this poll has tried to log in
     std::string m_token;
     json::value m_raft;
     json::value m_status;
-    std::vector<std::string> m_alarms; ///< a status that is withheld ends none
-    json::value m_members; ///< the newest list
-    bool m_knowsMembers = false; ///< it is the answer to the newest call
+    std::vector<std::string> m_alarms; ///< kept unchanged while the status call is refused
+    json::value m_members; ///< the last member list received
+    bool m_knowsMembers = false; ///< true if the last call for the member list succeeded
     Instant m_logsInFrom{};
     StoreReader m_store;
     std::optional<Instant> m_slowPollAt;

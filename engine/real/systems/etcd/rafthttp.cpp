@@ -49,7 +49,8 @@ void addPlain(Frames& frames, BytesView bytes, bool understood = true)
     }
 }
 
-/// What both ends of a "msgapp" stream remember. Its short form of AppendEntries leaves that out.
+/// The term and index that both ends of a "msgapp" stream track. The stream's short form of
+/// AppendEntries omits them.
 struct AppendPosition
 {
     Term term = 0;
@@ -57,14 +58,16 @@ struct AppendPosition
     friend bool operator==(const AppendPosition&, const AppendPosition&) = default;
 };
 
-/// The memo of a frame of a stream, whose bytes are without their chunk.
+/// Decoder data attached to each frame of a stream. The bytes of such a frame exclude the HTTP
+/// chunk framing.
 struct StreamMemo
 {
-    std::optional<AppendPosition> needs{}; ///< of the short form
+    std::optional<AppendPosition> needs{}; ///< the position that a short AppendEntries assumes
     std::optional<AppendPosition> leaves{};
 };
 
-/// The body of an answer to GET /raft/stream/…: the messages of the member that was dialled.
+/// Decodes the response body of GET /raft/stream/…, which carries the messages of the member that
+/// accepted the connection.
 class RaftStream
 {
 public:
@@ -96,7 +99,7 @@ public:
         }
     }
 
-    /// Gives out what is left, as not understood.
+    /// Emits the remaining bytes as one frame that is marked as not understood.
     void flush(Frames& frames)
     {
         if (!m_bytes.empty()) {
@@ -105,8 +108,9 @@ public:
         }
     }
 
-    /// The long form of a short AppendEntries. Its receiver goes on from the index that the last
-    /// entry states, and does not count.
+    /// Converts a short AppendEntries to the long form, and updates the receiver's position. After
+    /// a long form, etcd continues from the index stated in the last entry instead of counting
+    /// entries.
     [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPosition place,
                                    AppendPosition& receiver) const
     {
@@ -116,14 +120,16 @@ public:
     }
 
 private:
-    /// How far the entries of a short AppendEntries have been passed, so that none is passed twice.
+    /// The progress of scanning a short AppendEntries, so that no entry is scanned again when more
+    /// bytes arrive.
     struct Scan
     {
         std::size_t at = 1 + lengthSize;
         std::uint64_t entries = 0;
     };
 
-    /// More than the bytes have while the frame is not whole.
+    /// Returns the size of the next frame. The result exceeds bytes.size() if the frame is
+    /// incomplete.
     std::size_t sizeOfNext(BytesView bytes)
     {
         const auto more = bytes.size() + 1;
@@ -164,7 +170,7 @@ private:
         return message;
     }
 
-    /// Returns whether the frame is understood.
+    /// Decodes one complete frame into `frames`. Returns false if the frame is not understood.
     bool take(BytesView bytes, Frames& frames)
     {
         StreamMemo memo;
@@ -197,7 +203,7 @@ private:
     Bytes m_bytes;
     Scan m_scan;
     AppendPosition m_position;
-    bool m_lost = false; ///< nothing more is understood
+    bool m_lost = false; ///< true once decoding has failed; later bytes pass undecoded
 };
 
 class RafthttpDecoder final : public Decoder
@@ -216,7 +222,8 @@ public:
     {
         const auto* memo = std::any_cast<StreamMemo>(&frame.memo);
         if (memo == nullptr) {
-            // A request without its message would wait for an answer.
+            // A message in an HTTP request can only be dropped by resetting the connection.
+            // Otherwise the sender would keep waiting for the response.
             return lost && frame.message ? std::nullopt : std::optional(std::move(frame.bytes));
         }
         if (lost && frame.message) {
@@ -288,13 +295,14 @@ private:
 
     HttpFramer m_requests;
     HttpFramer m_answers;
-    Bytes m_head; ///< of the newest request
+    Bytes m_head; ///< the head of the latest request
     Post m_post = Post::Other;
-    Bytes m_posted; ///< the request so far, while its message is not whole
+    Bytes m_posted; ///< buffers the request until its message is complete
     Bytes m_body;
     std::optional<RaftStream> m_stream;
     bool m_streams = false;
-    AppendPosition m_receiver; ///< differs from the sender's after a loss
+    /// The receiver's position, which differs from the sender's after a dropped message.
+    AppendPosition m_receiver;
 };
 
 } // namespace

@@ -12,9 +12,10 @@ namespace {
 
 constexpr std::string_view transactionChore = "transaction";
 constexpr std::string_view rangeDeletionChore = "delete a range";
-constexpr std::string_view leaseRevocationChore = "revoke lease"; // also when it expires
+// etcd also logs this when a lease expires.
+constexpr std::string_view leaseRevocationChore = "revoke lease";
 
-/// The last field with this tag; one without a tag if there is none.
+/// Returns the last field with this tag, or a field with tag 0 if there is none.
 ProtoField protoField(BytesView message, std::uint64_t tag)
 {
     ProtoField found;
@@ -27,8 +28,8 @@ std::string textField(BytesView message, std::uint64_t tag)
     return truncatedText(protoField(message, tag).bytes);
 }
 
-/// A TxnRequest is a compare-and-swap if it compares one key with a value or with its absence, and
-/// then puts that key, or else only reads.
+/// Converts a TxnRequest to a command. It counts as a compare-and-swap if it compares one key with
+/// a value or tests its absence, puts that key on success, and only reads on failure.
 Command transactionOf(BytesView request)
 {
     constexpr std::uint64_t byValue = 3;
@@ -54,7 +55,8 @@ Command transactionOf(BytesView request)
                    textField(put.bytes, 2)};
 }
 
-/// Members publish their names and the cluster's version through the old store.
+/// Labels a request to etcd's v2 store, through which members publish their names and the cluster
+/// version.
 Command oldRequestOf(BytesView request)
 {
     const auto path = protoField(request, 3).bytes;
@@ -83,7 +85,8 @@ std::string_view choreOf(std::uint64_t tag)
     return tag >= 1000 && tag < 1300 ? "users" : "unknown";
 }
 
-/// An InternalRaftRequest, or the Request of the old store, whose second field is a method.
+/// Decodes an InternalRaftRequest or a v2 Request. A v2 Request is recognised by the method name,
+/// such as "PUT", in its second field.
 Command requestOf(BytesView data)
 {
     constexpr std::uint64_t header = 100;

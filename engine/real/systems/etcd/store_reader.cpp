@@ -9,8 +9,8 @@
 
 namespace lightcone::real::systems::etcd {
 
-/// For the oldest keys, etcd reads and sorts all. So once there are enough, they are asked for by
-/// name, until one of them is gone.
+/// Builds the request for the oldest keys. To find them, etcd has to read and sort all keys. So
+/// once `maxShownKeys` keys are known, they are requested by name until one of them is deleted.
 std::string StoreReader::requestBody() const
 {
     const auto rangeOf = [](const std::string& fields) {

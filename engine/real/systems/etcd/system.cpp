@@ -14,7 +14,8 @@
 namespace lightcone::real::systems::etcd {
 namespace {
 
-/// With this variable, etcdctl uses TLS also without a scheme and without any file.
+/// Makes TLS the default if ETCDCTL_INSECURE_TRANSPORT is false. etcdctl then uses TLS even without
+/// an https scheme or certificate files.
 Result<void> secureAsEtcdctl(WatchPlan&, std::vector<Endpoint>& endpoints)
 {
     const auto* insecure = std::getenv("ETCDCTL_INSECURE_TRANSPORT");
@@ -33,7 +34,8 @@ std::string loopbackUrl(std::uint16_t port)
     return fmt::format("http://127.0.0.1:{}", port);
 }
 
-/// etcd derives a founding member's id from its address, so it is known before the start.
+/// Computes a founding member's id as etcd does, from its peer URL and the cluster token. So the id
+/// is known before the member starts.
 std::string memberIdOf(const MemberSite& site)
 {
     const auto text = loopbackUrl(site.proxyPort).append(clusterToken);
@@ -160,7 +162,8 @@ public:
 
     void adaptToWatching(node::Card& card) const override
     {
-        // Without the list of members, it may name one that is not known here.
+        // Without the member list, an empty field may mean a member whose id is unknown, so hide
+        // it.
         card.pictures.fields.push_back({"votedFor", "!members and !votedFor", ""});
         card.pictures.fields.push_back({"leader", "!members and !leader and role=follower", ""});
         card.pictures.fields.push_back({"alarms", "!dbSize and withheld", ""});
@@ -173,7 +176,7 @@ public:
         };
     }
 
-    /// Any member that has a leader passes requests on to it.
+    /// Returns true if the member knows a leader, because it then forwards requests to that leader.
     [[nodiscard]] bool acceptsRequests(const describe::Value& state) const override
     {
         return static_cast<bool>(state.find("leader")->asNode());

@@ -8,7 +8,7 @@
 namespace lightcone::real::systems::etcd {
 namespace {
 
-/// Whether a message passes this command on.
+/// Returns true if the message carries the command, as a proposal or as a log entry.
 bool passesOn(const Message& sent, const Command& command)
 {
     if (const auto* propose = std::get_if<Propose>(&sent)) {
@@ -24,7 +24,7 @@ bool confirmsARead(const Message& sent)
     return beat != nullptr && beat->confirmsRead;
 }
 
-/// Whether `sent` can follow from what is visited.
+/// Decides whether the visited message or request, which a member received, can have caused `sent`.
 struct MayCauseVisitor
 {
     const Message& sent;
@@ -36,7 +36,7 @@ struct MayCauseVisitor
         return std::get_if<T>(&sent);
     }
 
-    /// The answer of a member that is in a later term.
+    /// Returns true if `sent` is the rejection with which a member in a later term replies.
     [[nodiscard]] bool rebuffs(Term term) const
     {
         const auto* answer = as<Appended>();
@@ -108,7 +108,8 @@ struct MayCauseVisitor
     bool operator()(const OtherMessage&) const { return false; }
 };
 
-/// The same for a request and for its entry, whose texts are shortened already.
+/// Converts a command to a LoggedWrite. A request's key and value are truncated like those of a
+/// decoded log entry, so that a request and its entry compare equal.
 struct WriteOfCommand
 {
     bool isRequest = false;

@@ -10,15 +10,16 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-/// What all backends share. It never fails.
+/// The database that all backends share. It never fails.
 struct Database
 {
     std::map<std::string, std::uint64_t> counters{};
-    std::map<RequestId, std::uint64_t> results{}; ///< of each write's first execution
+    /// The result of the first execution of each write.
+    std::map<RequestId, std::uint64_t> results{};
 };
 
-/// A web server with a queue and some workers. Like most, it finishes a request although the
-/// client has hung up.
+/// A web server with a queue and several workers. Like most servers, it finishes a request even if
+/// the client has disconnected.
 class Backend final : public Service
 {
 public:
@@ -85,7 +86,7 @@ private:
         Instant arrived{};
     };
 
-    /// Returns why it cannot be done.
+    /// Applies a `slow` or `fail` request. Returns the reason for a refusal, or "" on success.
     std::string apply(const Request& request)
     {
         constexpr double slowest = 10'000;
@@ -133,7 +134,8 @@ private:
         }
     }
 
-    /// Checks pass the queue, so a slow backend seems healthy. Failures are spread evenly.
+    /// Accepts a request or a health check. Health checks bypass the queue, so a slow backend looks
+    /// healthy. Injected failures are spread evenly: a share of 0.25 fails every fourth request.
     void take(std::uint64_t peer, const Message& asked)
     {
         const auto* forward = std::get_if<Forward>(&asked);
@@ -157,7 +159,7 @@ private:
         work();
     }
 
-    /// The first `atWork` tasks are being served.
+    /// Starts queued tasks while workers are free. The first `atWork` tasks are in progress.
     void work()
     {
         while (m_state.atWork < std::min<std::uint64_t>(m_parameters.concurrency, m_tasks.size())) {
@@ -181,7 +183,7 @@ private:
         respond(task, {{}, 200, execute(task.asked), waited});
     }
 
-    /// Returns the counter's value.
+    /// Executes the request on the database, and returns the counter's value.
     std::uint64_t execute(const Forward& asked)
     {
         auto& database = std::any_cast<Database&>(m_host.shared());
@@ -224,12 +226,12 @@ private:
 
     ServiceHost& m_host;
     Parameters m_parameters;
-    State m_state; ///< without what follows from the tasks
+    State m_state; ///< state() adds the fields that are derived from m_tasks
     std::deque<Task> m_tasks;
     std::map<std::uint64_t, Peer> m_peers;
     std::unique_ptr<Acceptor> m_acceptor;
-    std::uint64_t m_numbered = 0; ///< peers and tasks
-    double m_failures = 0; ///< that are owed
+    std::uint64_t m_numbered = 0; ///< the last number given to a peer or a task
+    double m_failures = 0; ///< grows by `failing` per request; at 1, a request fails
 };
 
 } // namespace

@@ -85,7 +85,7 @@ std::vector<node::WordsCard> haproxyMessageLabels()
     };
 }
 
-/// Of our own backends and of watched ones.
+/// Returns the board of queues, which is used for both Lightcone's backends and watched servers.
 node::BoardCard queuesBoard(std::string when, std::string rows)
 {
     return {"queues",
@@ -225,7 +225,8 @@ node::Card haproxyCard()
     return card;
 }
 
-/// A server's role tells its health, so the board does not repeat it.
+/// Adapts the card to a watched HAProxy. The board omits a server's health, because the server's
+/// role already shows it.
 void adaptCardToWatching(node::Card& card)
 {
     auto& pictures = card.pictures;

@@ -6,7 +6,8 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-/// Counts the executions of each write. Those of other clients have no name, and are not judged.
+/// Checks that each write is executed at most once. Writes of other clients have no request id, and
+/// are not checked.
 class ExecutionChecker final : public Checker
 {
 public:

@@ -84,8 +84,9 @@ private:
         operate(commands);
     }
 
-    /// The algorithm cannot be changed in a running process. So this does what an operator does: it
-    /// changes the file, reloads, and waits until another process answers.
+    /// Changes the balancing algorithm. A running HAProxy cannot do that, so this function acts
+    /// like an operator: it edits the configuration, reloads, and waits until a new process
+    /// responds.
     void begin(const Balance& balance)
     {
         m_change = fmt::format("balance {}", balanceKeyword(balance.algorithm));
@@ -110,7 +111,7 @@ private:
             .has_value();
     }
 
-    /// `done` gets the id of the process that serves; 0 if none answers.
+    /// Calls `done` with the pid of the serving HAProxy process, or with 0 if no process responds.
     void askProcess(std::function<void(std::uint64_t)> done)
     {
         m_socket.send("show info", m_end - m_loop->now(),
@@ -155,7 +156,8 @@ private:
         operate({fmt::format("set server {}/{} state {}", proxyName, site->member.name, state)});
     }
 
-    /// A command that is done answers with an empty line. One that fails does not stop the others.
+    /// Sends commands to the stats socket. HAProxy responds to each successful command with an
+    /// empty line. A failed command does not stop the remaining commands.
     void operate(const std::vector<std::string>& commands)
     {
         const auto ended = [this,
@@ -200,8 +202,8 @@ private:
         const auto routing = routingIn(answer.head).value_or(Routing{});
         const bool byBackend = isFromBackend(answer.head);
         if (answer.status != 200) {
-            // HAProxy's own 503 says that it had no connection for its last attempt. An earlier one
-            // may have been executed, whatever became of the last.
+            // A 503 from HAProxy itself means that the last attempt got no connection. However the
+            // last attempt ended, an earlier attempt may have been executed.
             const bool hasNoEffect = !writes
                 || ((byBackend || answer.status == 503)
                     && (routing.retries == 0 || !m_repeatsWrites));
@@ -234,12 +236,13 @@ private:
     IoLoop* m_loop;
     const ClusterLayout* m_layout;
     OneShotTimer m_later;
-    std::span<const MemberSite> m_sites; ///< of the backends
-    bool m_repeatsWrites = true; ///< HAProxy may send a write again that has reached a backend
+    std::span<const MemberSite> m_sites; ///< the backends' sites
+    /// True if HAProxy may retry a write that has already reached a backend.
+    bool m_repeatsWrites = true;
     RequestId m_request{};
-    std::string m_change; ///< that an operator's request asks for
+    std::string m_change; ///< describes the change that the current operator request makes
     Duration m_timeout{};
-    Instant m_end{}; ///< of the patience, for a request with several steps
+    Instant m_end{}; ///< the deadline of a request that has several steps
     Done m_done;
 };
 

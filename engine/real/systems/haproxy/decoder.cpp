@@ -8,8 +8,9 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-/// A connection from HAProxy to a backend. It has one request at a time, so a response belongs to
-/// the newest request. A message comes with the frame that has its last byte.
+/// Decodes a connection from HAProxy to a backend. The connection carries one request at a time, so
+/// a response belongs to the latest request. A message is attached to the frame that contains its
+/// last byte.
 class ExchangeDecoder final : public Decoder
 {
 public:
@@ -44,7 +45,7 @@ private:
     struct Side
     {
         HttpFramer framer{};
-        Message message{}; ///< of its newest head
+        Message message{}; ///< decoded from this side's latest HTTP head
     };
 
     [[nodiscard]] Message answerIn(std::string_view head) const

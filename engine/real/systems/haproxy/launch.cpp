@@ -10,7 +10,7 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-/// All 1 if the text is empty.
+/// Parses the `weights` setting. If it is empty, every backend has weight 1.
 Result<std::vector<std::uint64_t>> weightsOf(const Parameters& parameters)
 {
     auto text = parameters.weights;
@@ -37,8 +37,9 @@ std::int64_t inMilliseconds(Duration time)
     return std::chrono::ceil<std::chrono::milliseconds>(time).count();
 }
 
-/// One thread keeps the order of the choices. The socket has no password, so it is in the member's
-/// private folder, which is the working directory.
+/// Returns the global, defaults and frontend sections of the configuration. A single thread keeps
+/// HAProxy's balancing decisions in order. The stats socket has no password, so it is created in
+/// the member's private folder, which is the working directory.
 std::string frontOf(const MemberSite& site, const Parameters& parameters)
 {
     return fmt::format(R"(global

@@ -8,7 +8,8 @@ namespace {
 
 using trace::Kind;
 
-/// The request that an event belongs to; none for a health check. Nothing for another client's.
+/// Returns the id of the request that an event belongs to. Returns an empty id for a health check,
+/// and nullopt for a request of a client outside Lightcone.
 std::optional<RequestId> requestOf(const trace::Event& event)
 {
     auto request = event.request;
@@ -25,8 +26,8 @@ std::optional<RequestId> requestOf(const trace::Event& event)
     return request ? std::optional(request) : std::nullopt;
 }
 
-/// Finds causes by the request's name in each message. It also puts a request into its backend's
-/// queue at its delivery: the backend itself reads it only after that event.
+/// Finds the causes of events by the request id in each message. It also adds a request to the
+/// backend's queue at the Deliver event, because the backend itself reads the request only later.
 class RequestObserver final : public MessageObserver
 {
 public:
@@ -79,7 +80,8 @@ public:
         return found != m_newest.end() ? found->second : EventId();
     }
 
-    /// A request keeps the time of its delivery, by which the board knows it.
+    /// Takes over a polled state. A queued request keeps its delivery time as `arrived`, because
+    /// the board identifies the request by that time.
     void onPoll(NodeId id, const describe::Value& value, Instant /*asked*/) override
     {
         auto state = describe::fromValue<State>(value).value();

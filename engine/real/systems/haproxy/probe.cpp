@@ -12,7 +12,7 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-/// Empty without a user.
+/// Returns the value of the Authorization header, or "" if no user is set.
 std::string basicAuthorization(const ConnectionConfig& contact)
 {
     if (contact.user.empty()) {
@@ -60,7 +60,8 @@ private:
         return fail(contact().address.text() + " " + what);
     }
 
-    /// Statistics that are cut off would look like servers that have left.
+    /// Parses a response of the stats socket. A truncated response is an error, because the missing
+    /// rows would look like servers that have been removed.
     Result<MemberStatus> read(const StatsSocket::CommandResponse& answer)
     {
         const bool isCutOff =
@@ -93,7 +94,7 @@ private:
         }
         auto& state = statistics->balancer;
         auto& servers = statistics->servers;
-        // If not all get a lane, these need it most.
+        // Put the servers that are down first, so that they get a lane if there are too few lanes.
         std::stable_partition(servers.begin(), servers.end(), [](const ServerStatistics& each) {
             return each.metrics.standing == Standing::Down;
         });
@@ -118,7 +119,8 @@ private:
         status.symptoms = std::move(statistics->symptoms);
         std::ranges::move(m_failures.find(statistics->responses, m_loop.now()),
                           std::back_inserter(status.symptoms));
-        // A server gets its lane after the first poll that names it.
+        // A server gets its lane only after the first poll that lists it. So count the servers
+        // without a lane only when the number of servers is unchanged.
         if (const auto count = statistics->serverCount;
             std::exchange(m_serverCount, count) == count) {
             m_laneless = count - state.backends.size();

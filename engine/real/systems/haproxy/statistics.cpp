@@ -11,7 +11,8 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-/// Takes the fields of one line. A field in quotes can hold commas, and quotes as they stand.
+/// Removes one line from `csv` and returns its fields. A quoted field may contain commas, and is
+/// returned with its quotes.
 std::vector<std::string_view> takeFields(std::string_view& csv)
 {
     constexpr std::size_t maxFields = 1'000;
@@ -50,7 +51,8 @@ public:
         return text;
     }
 
-    /// So small that the sum of all rows cannot overflow, nor its nanoseconds.
+    /// Returns the column's number, capped so that neither a sum over all rows nor a conversion to
+    /// nanoseconds can overflow.
     [[nodiscard]] std::uint64_t number(std::string_view column) const
     {
         return std::min(leadingNumber(field(column)), std::uint64_t{1} << 42U);
@@ -74,7 +76,8 @@ private:
     std::vector<std::string_view> m_fields;
 };
 
-/// "L7STS 503"; empty unless the last check has failed. "* " stands before it during the next one.
+/// Returns the result of the last health check, such as "L7STS 503", if that check failed, and
+/// otherwise "". HAProxy prefixes the result with "* " while the next check is running.
 std::string failedCheckOf(const CsvRow& row)
 {
     auto status = row.text("check_status");
@@ -87,8 +90,9 @@ std::string failedCheckOf(const CsvRow& row)
     return code == 0 ? status : status + " " + std::to_string(code);
 }
 
-/// A status may go on: "UP 1/3" is about to fall, "DOWN 1/2" to rise; "MAINT (via web/s1)".
-/// It is "UP 1/3" before the first check too, and while a server recovers.
+/// Derives a server's health from the first word of its status. The rest varies: "UP 1/3" is going
+/// down, "DOWN 1/2" is coming up, and "MAINT (via web/s1)" names a cause. HAProxy also reports "UP
+/// 1/3" before the first check and during recovery, so the check's result decides for "UP".
 Standing serverStatusOf(const CsvRow& row)
 {
     const auto status = row.text("status");
@@ -134,7 +138,8 @@ void addProxy(const CsvRow& row, State& balancer)
     }
 }
 
-/// A `listen` section has two rows. That of its frontend comes first, and has all responses.
+/// Records the row's response counts. A `listen` section has two rows with the same name. Only the
+/// first is kept: it is the frontend's row, which counts all responses.
 void addResponses(const CsvRow& row, const std::string& name, Statistics& read)
 {
     constexpr std::size_t maximum = 8192;
@@ -170,7 +175,8 @@ void addHealth(const CsvRow& row, const ServerStatistics& server, Statistics& re
         add("drained", " is drained", Level::Warning);
     } else if (figures.standing != Standing::Maintenance) {
         addResponses(row, name, read);
-    } else if (!row.text("status").ends_with("(resolution)")) { // a template's unused server
+    } else if (!row.text("status").ends_with("(resolution)")) {
+        // "MAINT (resolution)" is only an unused slot of a server template, so it gets no warning.
         add("maintenance", " is in maintenance", Level::Warning);
     }
 }
@@ -190,7 +196,8 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy)
     }
     Statistics read;
     std::vector<ServerStatistics> resting;
-    std::set<std::string> served; // a proxy without servers, such as the stats page, does not count
+    // The proxies that have servers. Others, such as the stats page, are not counted as backends.
+    std::set<std::string> served;
     std::set<std::string> algorithms;
     while (!csv.empty()) {
         const CsvRow row(columns, takeFields(csv));
@@ -218,7 +225,8 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy)
     if (!proxy.empty() && served.empty()) {
         return fail("has no backend of that name with a server");
     }
-    if (algorithms.size() == 1 && !algorithms.contains("unknown")) { // 2.6 says this for `random`
+    // HAProxy 2.6 reports the algorithm `random` as "unknown".
+    if (algorithms.size() == 1 && !algorithms.contains("unknown")) {
         read.balancer.algorithm = *algorithms.begin();
     }
     resting.resize(std::min(resting.size(), Statistics::maxServers - read.servers.size()));
@@ -233,7 +241,8 @@ void RecentShares::updateShares(std::vector<ServerStatistics>& servers)
     for (const auto& server : servers) {
         now.total += now.counts[server.identity()] = server.metrics.chosen;
     }
-    if (now.total < m_samples.back().total) { // a reload, or `clear counters all`
+    // The counters were reset by a reload or by `clear counters all`.
+    if (now.total < m_samples.back().total) {
         m_samples = {Sample{}};
     }
     if (now.total > m_samples.back().total) {
@@ -268,7 +277,8 @@ RecentFailures::find(const std::map<std::string, ResponseCounts>& counters, Inst
         if (!samples.empty()
             && (counts.all < samples.back().second.all
                 || counts.failed < samples.back().second.failed)) {
-            samples = {{now, ResponseCounts{}}}; // a reload, or `clear counters all`
+            // The counters were reset by a reload or by `clear counters all`.
+            samples = {{now, ResponseCounts{}}};
         }
         if (samples.empty() || counts.all > samples.back().second.all) {
             samples.emplace_back(now, counts);
@@ -293,8 +303,9 @@ RecentFailures::find(const std::map<std::string, ResponseCounts>& counters, Inst
 
 State serverState(std::string identity, std::span<const Upstream> views)
 {
+    // The role for each value of Standing, in the order of that enum.
     constexpr std::array roles{Role::Backend, Role::Suspect,     Role::Down,
-                               Role::Drained, Role::Maintenance, Role::Backend}; // by Standing
+                               Role::Drained, Role::Maintenance, Role::Backend};
     const auto& first = views.front();
     State state{.role = roles.at(static_cast<std::size_t>(first.standing)),
                 .server = std::move(identity),

@@ -99,7 +99,7 @@ public:
         return makeObserver(layout);
     }
 
-    /// A watched server may stand behind several balancers.
+    /// Combines the reports of all balancers about a watched server, which may be behind several.
     [[nodiscard]] describe::Value
     completeState(const describe::Value& state, NodeId self,
                   std::span<const describe::Value> newest) const override

@@ -18,7 +18,7 @@ std::string_view takeWord(std::string_view& text)
     return word;
 }
 
-/// At most a day, so that sums cannot overflow.
+/// Parses a number of milliseconds, capped at one day so that sums cannot overflow.
 Duration millisecondsIn(std::string_view text)
 {
     constexpr std::uint64_t day = 86'400'000;
@@ -102,7 +102,8 @@ std::optional<Routing> routingIn(std::string_view head)
     }
     Routing routing{std::string(takeWord(words))};
     routing.waited = millisecondsIn(takeWord(words));
-    const auto retries = takeWord(words); // "+1" if it went to another server
+    // HAProxy prefixes the count with "+" if the request was redispatched to another server.
+    const auto retries = takeWord(words);
     routing.retries =
         static_cast<std::uint32_t>(leadingNumber(retries.substr(retries.starts_with('+') ? 1 : 0)));
     return routing;

@@ -67,7 +67,7 @@ void HttpClient::send(const Request& request, Duration timeout, Done done)
 void HttpClient::receive(BytesView bytes)
 {
     if (!m_exchange) {
-        m_connection.reset(); // nobody has asked for this
+        m_connection.reset(); // the server sent bytes although no request is open
         return;
     }
     auto& parser = m_exchange->parser;

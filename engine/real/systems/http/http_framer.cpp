@@ -27,7 +27,8 @@ bool equalsLowerCase(std::string_view text, std::string_view lower)
     });
 }
 
-/// Whether a head can begin like this. Other protocols must not wait for the end of a head.
+/// Returns true if the bytes can be the start of an HTTP head. This detects other protocols early,
+/// so that their bytes are not buffered while waiting for the end of a head.
 bool beginsLikeHttp(std::string_view bytes)
 {
     const auto line = bytes.substr(0, bytes.find('\n'));

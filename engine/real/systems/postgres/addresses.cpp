@@ -36,7 +36,8 @@ std::string percentEscaped(std::string_view text, std::string_view special = "%@
     return escaped;
 }
 
-/// Removes the hosts and ports, if they mean the same before the slash of a URI.
+/// Removes the hosts and ports from `words`, and returns them in URI form, such as "a:5432,b:5433".
+/// If a URI cannot express them in that form, returns "" and leaves `words` unchanged.
 std::string takeHosts(Keywords& words)
 {
     const auto hosts = itemsOf(words, "host");
@@ -60,7 +61,7 @@ std::string takeHosts(Keywords& words)
     return text;
 }
 
-/// libpq reads the same connection from it.
+/// Returns a URI that libpq parses to the same connection settings.
 std::string uriOf(Keywords words)
 {
     auto uri = "postgresql://" + takeHosts(words);
@@ -75,7 +76,7 @@ std::string uriOf(Keywords words)
     return uri;
 }
 
-/// Escapes each = in a value, which libpq would refuse.
+/// Escapes each "=" inside a value of the query, because libpq rejects an unescaped one.
 std::string strictQuery(std::string_view query)
 {
     std::string strict;
@@ -87,8 +88,9 @@ std::string strictQuery(std::string_view query)
     return strict;
 }
 
-/// rest: what follows the scheme. A password ends at the last @. libpq would end it at the first
-/// one or at a slash, and take its remainder for a host or a database.
+/// Parses a URI; `rest` is the text after the scheme. Here a password ends at the last "@". libpq
+/// would end it at the first "@" or at a slash, and would treat the rest of the password as a host
+/// or database name.
 Result<Keywords> keywordsInUri(std::string_view rest)
 {
     const auto at = rest.substr(0, rest.find('/')).rfind('@');
@@ -138,7 +140,8 @@ Result<Endpoint> connectionIn(std::string_view text, bool isPairs)
         return fail("expected postgresql:// at its beginning, or only host:port");
     }
     if (!hasLibpq()) {
-        return endpoint; // its scheme still selects the system, which then says what is missing
+        // The scheme is enough to select PostgreSQL, which later reports that libpq is missing.
+        return endpoint;
     }
     auto words = isPairs ? keywordsInPairs(text) : keywordsInAddress(text);
     if (!words) {
@@ -155,7 +158,8 @@ Result<Endpoint> connectionIn(std::string_view text, bool isPairs)
     return endpoint;
 }
 
-/// The commas of a URI belong to it, unless another URI follows.
+/// Returns the first address of a list. A comma inside a URI separates its hosts, so it ends the
+/// URI only if another URI or a blank follows.
 std::string_view firstAddressOf(std::string_view text)
 {
     auto word = text.substr(0, text.find_first_of(blankLetters));
@@ -166,8 +170,9 @@ std::string_view firstAddressOf(std::string_view text)
     return word.substr(0, word.find_last_not_of(',') + 1);
 }
 
-/// Whether a blank may have cut parameters or the end of a password off a URI. It would then be
-/// dialled without its sslmode, or a part of its password as a host.
+/// Returns true if an unescaped blank may have split parameters or part of a password from the URI.
+/// Such a URI must be rejected: it could connect without its sslmode, or the rest of the password
+/// could be used as a host name.
 bool seemsCut(std::string_view uri, std::string_view after)
 {
     const auto cutOff = after.substr(
@@ -210,7 +215,8 @@ std::string connectionInVariables(const Environment& environment)
     };
     take("service", "PGSERVICE");
     if (!words.empty()) {
-        return uriOf(words); // in the URI, the other variables would overrule the service
+        // Omit the other variables, because values in the URI would override the service's.
+        return uriOf(words);
     }
     take("host", "PGHOST");
     take("hostaddr", "PGHOSTADDR");

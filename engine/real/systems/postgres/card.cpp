@@ -171,7 +171,7 @@ node::Pictures picturesOfPostgres()
         {"", "link=down", "not streaming", Voice::Refusal},
         {"", "role=backup and primary", "follows {primary}"},
         {"", "role=subscriber and sources", "follows {sources.last}"},
-        // The streams of a watched server may also lead to subscribers.
+        // A watched server may also stream to subscribers, so these texts do not say "standby".
         {"", "role=primary and !members and standbys.size=1", "sends a stream"},
         {"", "role=primary and !members and standbys", "sends {standbys.size} streams"},
         {"", "role=primary and standbys.size=1", "has a standby"},

@@ -22,7 +22,8 @@ std::string nameIn(const ClusterLayout& layout, NodeId id)
                         : layout.siteOf(id).member.name;
 }
 
-/// A write is lost if a primary of its timeline or a later one lacks it.
+/// Detects lost writes. An acknowledged write is lost if a primary of the same or a later timeline
+/// does not have it.
 class DurabilityChecker
 {
 public:
@@ -99,7 +100,7 @@ private:
         NodeId client{};
         NodeId server{};
         std::vector<Write> writes{};
-        std::size_t confirmed = 0; ///< by a poll
+        std::size_t confirmed = 0; ///< how many of `writes` a poll has found on a primary
     };
 
     [[nodiscard]] std::string describeLoss(const Session& session, const Write& write) const
@@ -121,8 +122,9 @@ private:
     Verdict m_loss;
 };
 
-/// Each shard notes a transfer in its ledger within the transaction. Once a transfer is committed
-/// anywhere, each later poll of its other shards must find it prepared or committed.
+/// Checks that transfers are atomic. Each shard records a transfer in its ledger as part of the
+/// transaction. Once a transfer is committed anywhere, every later poll of its other shards must
+/// find it prepared or committed.
 class AtomicityChecker
 {
 public:
@@ -186,7 +188,9 @@ private:
         std::set<NodeId> shards{};
         std::set<NodeId> committedAt{};
         std::set<NodeId> abortedAt{};
-        NodeId witness{}; ///< the first shard that has committed it, or a client that was told so
+        /// The first evidence of the commit: a shard that committed, or a client that got the
+        /// reply.
+        NodeId witness{};
         EventId witnessed{};
         NodeId abortReportedTo{};
     };
@@ -232,8 +236,9 @@ private:
         }
     }
 
-    /// The shards are polled at different times. Their sums belong together only if no transfer is
-    /// in the newest poll of one, and still to come in that of another.
+    /// Checks that the total of all balances is unchanged. The shards are polled at different
+    /// times, so the check is skipped while a transfer may be included in one shard's latest poll
+    /// but not in another's.
     void checkSum(EventId event)
     {
         if (m_sum.isViolated() || m_polls.size() < m_set.shards || !m_unfinished.empty()) {
@@ -258,7 +263,8 @@ private:
     const ClusterLayout& m_layout;
     Parameters m_set;
     std::map<TransactionId, KnownTransfer> m_transfers;
-    std::set<TransactionId> m_unfinished; ///< committed, but not seen to have ended everywhere
+    /// The transfers that have committed somewhere, but are not known to have ended on all shards.
+    std::set<TransactionId> m_unfinished;
     std::uint64_t m_finished = 0;
     std::map<NodeId, Sums> m_polls;
     Verdict m_atomicity;
@@ -319,7 +325,7 @@ public:
 private:
     DurabilityChecker m_durability;
     AtomicityChecker m_atomicity;
-    std::map<NodeId, node::PayloadPtr> m_requests; ///< the newest of each client
+    std::map<NodeId, node::PayloadPtr> m_requests; ///< each client's latest request
     trace::Event m_reply;
 };
 

@@ -122,7 +122,8 @@ private:
     bool m_isAcknowledged = false;
 };
 
-/// An operator's request is a statement that tests whether it can be done, and then others.
+/// A client that also performs operator requests, such as a promotion. Each of these first runs a
+/// query that tests its precondition, and then the statements that do the work.
 class MemberClient final : public DataClient
 {
 public:
@@ -176,7 +177,7 @@ public:
     }
 
 private:
-    /// From the first cell of the test's answer.
+    /// Builds the statements to run from the first cell of the precondition query's result.
     using Statements = std::function<std::vector<std::string>(const std::string&)>;
 
     void operate(std::string test, const char* refusal, Done done, Statements statements)

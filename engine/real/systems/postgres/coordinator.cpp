@@ -22,7 +22,8 @@ namespace {
 
 using node::Answer;
 
-/// Each answer of a shard, and the sending of a decision, is a step of its own.
+/// Coordinates two-phase commit. Handling a shard's response and sending a decision are separate
+/// steps, so a scenario can crash the coordinator between them.
 class Coordinator final : public Service
 {
 public:
@@ -73,7 +74,7 @@ private:
     {
         Phase phase = Phase::Working;
         std::map<NodeId, ShardBranch> branches{};
-        std::set<NodeId> awaited{}; ///< in this round of messages
+        std::set<NodeId> awaited{}; ///< the shards that have not responded in this round
         std::string refusal{}; ///< the first reason to abort
         Done done{};
         RequestId request{};
@@ -101,7 +102,8 @@ private:
         return contactAt(m_host.layout(), m_host.portTo(shard), dataUser);
     }
 
-    /// The lines are "begin 7", "commit 7 2 3" with the ids of the shards, and "end 7".
+    /// Restores the unfinished commits from the log. Its lines are "begin 7", "commit 7 2 3" and
+    /// "end 7", where 7 is the transaction and 2 and 3 are its shards.
     void recover(const std::string& log)
     {
         std::istringstream file(log);
@@ -129,7 +131,8 @@ private:
         }
     }
 
-    /// After one failure nothing more is appended, because a line may be torn.
+    /// Appends a line to the log, and returns false on failure. After a failed write the log stays
+    /// closed, because its last line may be incomplete.
     bool append(const std::string& line, node::Sync sync)
     {
         const bool forces = sync == node::Sync::Forced && m_set.fsync;
@@ -141,7 +144,7 @@ private:
         return m_log.isOpen();
     }
 
-    /// One key needs no second phase.
+    /// Forwards a single-key request to its shard. Such a request needs no two-phase commit.
     void forward(const node::Payload& request, NodeId shard, Done done)
     {
         auto free = std::ranges::find_if(m_forwarders, [&](const Forwarder& each) {
@@ -154,7 +157,7 @@ private:
         free->isBusy = true;
         auto reply = [this, shard, id = m_host.request(),
                       done = std::move(done)](Answer how, const node::PayloadPtr& what) {
-            // Only the errors of a connection begin with its address.
+            // A reason that starts with the shard's address is a connection error, not a response.
             const auto* refusal = node::payloadIf<node::Refusal>(what.get());
             if (refusal != nullptr
                 && refusal->reason.starts_with(contactOfShard(shard).address.text())) {
@@ -224,7 +227,8 @@ private:
         work(number, transaction.branches.begin()->first);
     }
 
-    /// All transactions lock in the order of shards and names, so none waits in a circle.
+    /// Runs the transaction's updates on one shard, and then continues with the next shard. All
+    /// transactions lock rows in the order of shards and account names, so they cannot deadlock.
     void work(TransactionId number, NodeId shard)
     {
         auto& branch = m_transactions.at(number).branches.at(shard);
@@ -342,8 +346,8 @@ private:
         }
     }
 
-    /// A commit is repeated until all have confirmed it. An abort is forgotten, and left to the
-    /// sweeps.
+    /// Ends a round of sending the decision. A commit is resent until all shards have confirmed it.
+    /// An abort is not resent; the sweeps roll back any branch that is still prepared.
     void endRound(TransactionId number)
     {
         auto& transaction = m_transactions.at(number);
@@ -381,8 +385,9 @@ private:
         }
     }
 
-    /// A shard never asks for a decision. And a PREPARE that was held up may arrive at any time, so
-    /// the sweeps never end.
+    /// Starts polling each shard for prepared transactions that must be rolled back, because a
+    /// shard never asks for a decision. The sweeps never stop: a delayed PREPARE can arrive at any
+    /// time.
     void beginSweeps()
     {
         for (std::uint32_t i = 0; i < m_set.shards; ++i) {
@@ -395,7 +400,9 @@ private:
 
     void sweep(NodeId shard)
     {
-        std::set<TransactionId> open; // now, because one may end while the answer is on its way
+        // Note the open transactions before asking, because one may end while the response is in
+        // flight, and must not be mistaken for an orphan.
+        std::set<TransactionId> open;
         for (const auto& each : m_transactions) {
             open.insert(each.first);
         }
@@ -445,7 +452,7 @@ Result<std::unique_ptr<Service>> startCoordinator(ServiceHost& host)
     if (!appender.isOpen()) {
         return fail("'" + log.string() + "' cannot be written");
     }
-    // A last line without its end was torn by a full disk, and does not count.
+    // Discard a last line that has no newline. It is a partial write, caused by a full disk.
     std::ostringstream text;
     text << std::ifstream(log).rdbuf();
     if (::ftruncate(appender.number(), static_cast<off_t>(text.str().rfind('\n') + 1)) != 0) {

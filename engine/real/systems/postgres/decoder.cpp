@@ -11,10 +11,10 @@ namespace lightcone::real::systems::postgres {
 
 namespace {
 
-/// Of a longer packet only the beginning is read. A server sends at most 128 KiB of WAL at once.
+/// Only this many bytes of a packet are decoded. A server sends at most 128 KiB of WAL at once.
 constexpr std::size_t maxKeptOfPacket = std::size_t{256} << 10;
 
-/// The bytes that there are, as a number in network order.
+/// Reads a big-endian number of `size` bytes at `place`. Uses fewer bytes if the input ends early.
 std::uint64_t bigEndianAt(BytesView bytes, std::size_t place, std::size_t size = 8)
 {
     std::uint64_t number = 0;
@@ -24,7 +24,7 @@ std::uint64_t bigEndianAt(BytesView bytes, std::size_t place, std::size_t size =
     return number;
 }
 
-/// A field of an ErrorResponse, if it is one word.
+/// Returns a field of an ErrorResponse, or "?" if the field is missing or is not a single word.
 std::string errorField(BytesView body, char name)
 {
     while (!body.empty() && body.front() != name) {
@@ -59,18 +59,18 @@ private:
     {
         Bytes header{};
         Bytes body{};
-        std::uint64_t left = 0; ///< of the body
+        std::uint64_t left = 0; ///< the bytes of the body that are still to come
         bool isComplete = false;
     };
 
-    /// Returns how many bytes belong to the packet that is being read.
+    /// Consumes bytes of the current packet, and returns how many it has consumed.
     std::size_t take(StreamDirection direction, Side& side, BytesView bytes)
     {
         if (direction == StreamDirection::ToDialler && std::exchange(m_asksEncryption, false)) {
             m_isOpaque = bytes.front() != 'N';
             return 1;
         }
-        // The packets before the start-up is complete have no type.
+        // A client's packets have no type byte until it has sent its start-up message.
         const std::size_t headerSize =
             direction == StreamDirection::FromDialler && !m_hasStarted ? 4 : 5;
         if (side.header.size() < headerSize) {
@@ -88,7 +88,7 @@ private:
         if (direction == StreamDirection::ToDialler && std::holds_alternative<AskSnapshot>(m_asked)
             && side.header.front() == 'd') {
             m_snapshotBytes += piece.size();
-        } else if (side.header.front() != 'p') { // a password
+        } else if (side.header.front() != 'p') { // a password packet is never buffered
             side.body += piece.substr(0, maxKeptOfPacket - side.body.size());
         }
         side.left -= piece.size();
@@ -148,7 +148,8 @@ private:
         if (streams && body.starts_with('k')) {
             return Keepalive{bigEndianAt(body, 1)};
         }
-        if (type == 'E' && errorField(body, 'V') != "ERROR") { // no ReadyForQuery will follow
+        // A FATAL or PANIC error is reported at once, because no ReadyForQuery will follow it.
+        if (type == 'E' && errorField(body, 'V') != "ERROR") {
             return Refused{errorField(body, 'C')};
         }
         if (type == 'E') {
@@ -177,7 +178,7 @@ private:
                           : Worked{work->transaction};
         }
         if (const auto* prepare = std::get_if<Prepare>(&m_asked)) {
-            // In a failed transaction PREPARE is no error, but its tag is ROLLBACK.
+            // In a failed transaction, PREPARE returns no error but the command tag ROLLBACK.
             return !failed && m_tag == "PREPARE TRANSACTION"
                 ? Message(VoteYes{prepare->transaction})
                 : VoteNo{prepare->transaction, failed ? reasonOf(m_error) : "rolled back"};
@@ -207,9 +208,9 @@ private:
     std::array<Side, 2> m_sides;
     bool m_hasStarted = false;
     bool m_asksEncryption = false;
-    bool m_isOpaque = false; ///< encrypted, or not this protocol
+    bool m_isOpaque = false; ///< true if the connection is encrypted or uses another protocol
 
-    // The statement that is open, and its answer so far.
+    // The pending statement, and the parts of its response that have arrived so far.
     Message m_asked;
     std::string m_error;
     std::string m_tag;
@@ -218,7 +219,7 @@ private:
 
     WalReader m_wal;
     std::uint64_t m_flushed = 0;
-    std::uint64_t m_lastCommit = 0; ///< the end of the newest Ship that has one
+    std::uint64_t m_lastCommit = 0; ///< the end offset of the latest Ship that contains a commit
 };
 
 template <class... Kinds, class Variant>
@@ -227,7 +228,7 @@ bool isOneOf(const Variant& variant)
     return (std::holds_alternative<Kinds>(variant) || ...);
 }
 
-/// 0 if it belongs to none.
+/// Returns the transaction that the message or reply belongs to, or 0 if there is none.
 template <class Variant>
 TransactionId transactionOf(const Variant& variant)
 {

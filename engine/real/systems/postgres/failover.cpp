@@ -61,7 +61,8 @@ private:
         return lines;
     }
 
-    /// Positions can be compared only within a timeline, and only if all standbys tell theirs.
+    /// Crashes the primary, but only once all members report the same timeline and exactly one is
+    /// primary. Otherwise the standbys' WAL positions could not be compared afterwards.
     Lines crashPrimary()
     {
         std::size_t primaries = 0;
@@ -77,8 +78,9 @@ private:
         return primaries == 1 ? enter(Stage::Choosing, {"crash " + nameAt(m_old)}) : Lines();
     }
 
-    /// Waits until no more WAL can arrive, and all is replayed. The others follow first, because a
-    /// client whose commit waits for them could not ask them to.
+    /// Promotes the most advanced standby, once no more WAL can arrive and all WAL is replayed. The
+    /// other standbys are told to follow it before the promotion. Afterwards the client that has to
+    /// tell them could be blocked in a commit that waits for those same standbys.
     Lines promoteBest()
     {
         constexpr int calmRounds = 4;
@@ -110,10 +112,11 @@ private:
 
     const ClusterLayout& m_layout;
     Stage m_stage = Stage::Finding;
-    int m_rounds = 0; ///< of polls in this stage
+    int m_rounds = 0; ///< the rounds of polls in this stage
     std::vector<std::optional<State>> m_states;
-    std::vector<std::pair<std::uint64_t, std::uint64_t>> m_positions; ///< received and replayed
-    int m_calm = 0; ///< the rounds in which they have not moved
+    /// Each standby's received and replayed WAL position.
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> m_positions;
+    int m_calm = 0; ///< consecutive rounds in which m_positions has not changed
     std::size_t m_old = 0;
     std::size_t m_new = 0;
 };

@@ -11,7 +11,8 @@ namespace lightcone::real::systems::postgres {
 
 namespace {
 
-/// A field that only repeats its variable is left to libpq, which puts a service before it.
+/// Moves the plan's credentials and TLS files into libpq keywords. A value that only repeats its
+/// environment variable is omitted, so that libpq can give a service file its usual precedence.
 Keywords takeFields(WatchPlan& plan)
 {
     Keywords words;
@@ -41,8 +42,9 @@ bool allowsPlainText(const Keywords& words)
     return mode.empty() || mode == "disable" || mode == "allow" || mode == "prefer";
 }
 
-/// For an address without a mode. Files for TLS raise libpq's default. Those of the plan also
-/// raise a mode from elsewhere that could do without them.
+/// Raises the sslmode of an address that does not specify one. If TLS files are set, libpq's
+/// default "prefer" becomes "verify-full" or "require". TLS settings in the plan also raise a mode
+/// from the environment or a service file, if that mode allows plain text.
 void raiseSslMode(Keywords& words, const WatchPlan& plan)
 {
     const auto mode = valueOf(words, "sslmode");
@@ -58,7 +60,8 @@ void raiseSslMode(Keywords& words, const WatchPlan& plan)
     }
 }
 
-/// psql takes the first server of a list that answers. Here each one is a member.
+/// Adds one endpoint for each server in the host list. psql would use only the first server that
+/// responds, but here each server is a member.
 Result<void> addServers(const Keywords& words, std::vector<Endpoint>& servers)
 {
     auto hosts = itemsOf(words, "host");
@@ -100,7 +103,8 @@ bool isOnThisMachine(const Address& address)
         || address.host.starts_with("127.");
 }
 
-/// No variable may lead us to another server, or demand what ours do not offer.
+/// Returns the keywords for a server that Lightcone started. They override libpq's environment
+/// variables, which could select another server or require features that this server lacks.
 Keywords keywordsOfOurs(const Address& address)
 {
     auto words = builtInKeywords();
@@ -114,7 +118,7 @@ Keywords keywordsOfForeign(const ConnectionConfig& contact)
 {
     const auto& address = contact.address;
     auto words = contact.options;
-    // A member that was found has the options of the one that has named it.
+    // A discovered member inherits the options of the member that reported it, so replace the host.
     if (words["hostaddr"] != address.host) {
         words["host"] = address.host;
         words["hostaddr"] = "";
@@ -123,7 +127,7 @@ Keywords keywordsOfForeign(const ConnectionConfig& contact)
         words["host"] = filesOf(*contact.tls).serverName;
         words["hostaddr"] = address.host == "localhost" ? "127.0.0.1" : address.host;
     }
-    // Without any passphrase, OpenSSL would ask on the terminal while all polls wait.
+    // Set a dummy passphrase. Otherwise OpenSSL would prompt on the terminal and block all polls.
     if (valueOf(words, "sslpassword").empty() && parseKeywords("sslpassword=")) {
         words["sslpassword"] = "none";
     }
@@ -157,8 +161,10 @@ Result<void> resolveConnections(WatchPlan& plan, std::vector<Endpoint>& endpoint
     return {};
 }
 
-/// A remote server's loopback is not ours, libpq takes a comma for a list, and it has no TLS on a
-/// Unix socket whatever the mode.
+/// Returns true if an address that the server `from` has reported may be dialled with the same
+/// login. That is unsafe in three cases. A local address from a remote server would lead to this
+/// machine instead. libpq treats a host with a comma as a list. And libpq never uses TLS on a Unix
+/// socket, even if sslmode requires it.
 bool mayReuseLogin(const ConnectionConfig& from, const Address& named)
 {
     const bool hasTls = !isUnixSocket(from.address) && !allowsPlainText(from.options);
@@ -173,7 +179,8 @@ Keywords keywordsOf(const ConnectionConfig& contact)
     words["user"] = contact.user;
     words["password"] = contact.password;
     words["client_encoding"] = "UTF8";
-    words["target_session_attrs"] = "any"; // also if an application's URI wants only the primary
+    // Connect to standbys too, even if the URI was copied from an application that wants a primary.
+    words["target_session_attrs"] = "any";
     for (const auto& [keyword, usual] :
          Keywords{{"dbname", "postgres"}, {"application_name", "lightcone"}}) {
         if (words[keyword].empty()) {

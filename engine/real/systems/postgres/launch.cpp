@@ -7,9 +7,9 @@ namespace lightcone::real::systems::postgres {
 
 namespace {
 
-// An empty line ends a statement of the single-user server. Each write also notes its number in its
-// session's row, by which the checker finds lost ones. An overdraft is refused only at the end of a
-// transaction, so that it is a vote of no.
+// The schema is run by the single-user server, for which an empty line ends a statement. Each write
+// also stores its number in its session's row, which lets the checker find lost writes. An
+// overdraft is rejected only at the end of a transaction, so that PREPARE fails as a "no" vote.
 constexpr std::string_view schemaText = R"(
 CREATE TABLE kv (key text PRIMARY KEY, value text NOT NULL);
 CREATE TABLE sessions (id bigint PRIMARY KEY, writes bigint, began timestamptz DEFAULT now());
@@ -64,7 +64,7 @@ CREATE TRIGGER outside BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON kv
 
 )";
 
-// The data gets its name only when it is complete, so a crash at any time is harmless.
+// The folder is renamed to `data` only when it is complete, so a crash at any point is harmless.
 constexpr std::string_view firstServerScript = R"(if [ ! -d data ]; then
   rm -rf new
   initdb -D new -U {user} --pwfile=password --auth-host=scram-sha-256 --auth-local=trust \
@@ -75,7 +75,7 @@ constexpr std::string_view firstServerScript = R"(if [ ! -d data ]; then
 fi
 )";
 
-// The copy fails until the primary is up, so the log gets an error only when it changes.
+// pg_basebackup fails until the primary is up, so an error is logged only when its text changes.
 constexpr std::string_view standbyScript = R"(if [ ! -d data ]; then
   told=
   until rm -rf new && error=$(cd here && pg_basebackup -D ../new -d '{conninfo}' -w -c fast \
@@ -90,8 +90,9 @@ constexpr std::string_view standbyScript = R"(if [ ! -d data ]; then
 fi
 )";
 
-/// wal_level=logical keeps whole rows in the WAL, so that the decoder can name them. Shared memory
-/// is in files of the folder, which goes with the run.
+/// Returns the server's postgresql.conf. wal_level=logical keeps whole rows in the WAL, so that the
+/// decoder can show their keys. Dynamic shared memory uses files in the member's folder, so it is
+/// removed with the run.
 std::string configurationOf(const ClusterLayout& layout, const MemberSite& site)
 {
     const auto set = parametersOf(layout);
@@ -117,7 +118,7 @@ std::string configurationOf(const ClusterLayout& layout, const MemberSite& site)
                              : fmt::format("ANY {} ({})", set.synchronous, fmt::join(names, ", ")));
 }
 
-/// makeData: commands that leave the folder `data`.
+/// Returns how to start a server. `makeData` is a shell script that creates the folder `data`.
 LaunchSpec serverLaunch(const ClusterLayout& layout, NodeId id, const std::string& makeData)
 {
     const auto& site = layout.siteOf(id);
@@ -126,12 +127,13 @@ LaunchSpec serverLaunch(const ClusterLayout& layout, NodeId id, const std::strin
     launch.files["postgresql.conf"] = configurationOf(layout, site);
     launch.files["pgpass"] = fmt::format("*:*:*:*:{}\n", layout.secret);
     launch.identities = {site.member.name, Address{"127.0.0.1", site.proxyPort}.text()};
-    // A crash has killed all processes of the server, so its lock files mean nothing.
+    // A crash kills all of the server's processes, so any remaining lock files are stale.
     launch.setupScript = "chmod 600 pgpass\n" + makeData + "rm -f data/postmaster.pid .s.PGSQL.*";
     return launch;
 }
 
-/// pg_basebackup runs one folder down, as the server does, so that both find the password.
+/// Returns the script that copies the primary's data. pg_basebackup runs in a subfolder, as the
+/// server does, so that the same relative path to the password file works for both.
 std::string copyingScript(const ClusterLayout& layout, NodeId id, NodeId primary)
 {
     return "mkdir -p here\n"

@@ -10,7 +10,7 @@ namespace lightcone::real::systems::postgres {
 
 namespace {
 
-/// Frees the list afterwards.
+/// Calls `visit` for each option, and then frees the list.
 template <class Visit>
 void visitOptions(Libpq::Option* list, Visit visit)
 {
@@ -31,8 +31,9 @@ Keywords takeValues(Libpq::Option* list)
     return words;
 }
 
-/// libpq applies its defaults to a string only when it begins a session. It checks the values
-/// before it dials, so a wrong one ends the session between these two steps.
+/// Returns a session that has libpq's defaults applied but never connects. libpq applies defaults
+/// only when it starts a session, and validates the values before it connects. So an invalid
+/// target_session_attrs stops the session between these two steps.
 std::unique_ptr<void, void (*)(void*)> undialledSession(Keywords words)
 {
     words["target_session_attrs"] = "never dialled";
@@ -67,7 +68,8 @@ std::string valueOf(const Keywords& words, const std::string& keyword)
 
 bool isSecret(const std::string& keyword)
 {
-    bool is = keyword.starts_with("scram_"); // keys that log in, which libpq does not mark
+    // SCRAM keys are credentials too, but libpq does not mark them as secret.
+    bool is = keyword.starts_with("scram_");
     visitOptions(pq().parse.call("", nullptr), [&](const Libpq::Option& option) {
         is = is || (keyword == option.keyword && *option.display == '*');
     });
@@ -81,10 +83,12 @@ std::optional<Keywords> parseKeywords(const std::string& text)
     return list != nullptr ? std::optional(takeValues(list)) : std::nullopt;
 }
 
-/// No more than is needed, because a later libpq may refuse the empty value of a new keyword.
+/// Returns libpq's built-in values for the keywords that the environment may override. Other
+/// keywords are omitted, because a later libpq may reject an empty value for a new keyword.
 Keywords builtInKeywords()
 {
-    // These have no default in the list, and must not be empty. Our servers always want a login.
+    // libpq lists no default for these keywords, and rejects empty values. "!none" is safe because
+    // Lightcone's servers always require a login.
     const Keywords unlisted{{"require_auth", "!none"},
                             {"sslcertmode", "allow"},
                             {"min_protocol_version", "3.0"},
@@ -93,7 +97,7 @@ Keywords builtInKeywords()
     Keywords words;
     visitOptions(pq().parse.call("", nullptr), [&](const Libpq::Option& option) {
         const std::string keyword = option.keyword;
-        // No value says "no service".
+        // The service keywords are skipped, because they have no value that means "no service".
         if (option.variable != nullptr && !keyword.starts_with("service")
             && (isSet(option.variable) || isSet("PGSERVICE"))) {
             words[keyword] =
@@ -107,10 +111,12 @@ Result<Keywords> withDefaults(const Keywords& given)
 {
     const auto session = undialledSession(given);
     auto words = takeValues(pq().options.call(session.get()));
-    if (words.erase("target_session_attrs") == 0) { // the service cannot be read
+    // The keyword is missing only if libpq failed to read the service definition.
+    if (words.erase("target_session_attrs") == 0) {
         return fail(firstLineOf(pq().errorMessage.call(session.get())));
     }
-    // Lists of different lengths end a session before the user's name becomes the database's.
+    // libpq uses the user's name as the default database, which is not wanted here. Host lists of
+    // different lengths stop a session before that step, and so reveal whether a dbname was set.
     auto unequal = given;
     unequal["host"] = ",,";
     unequal["hostaddr"] = ",";
@@ -126,7 +132,8 @@ std::string defaultHost(Keywords words)
     return firstLineOf(pq().host.call(undialledSession(std::move(words)).get()));
 }
 
-/// As one text, because libpq skips the empty values of an array.
+/// Starts a session. The keywords are passed as one connection string, because libpq ignores empty
+/// values when they are passed as arrays.
 void* startSession(const Keywords& words)
 {
     std::string text;

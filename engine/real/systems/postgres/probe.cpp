@@ -22,8 +22,8 @@ SELECT is_called, substring(current_setting('primary_conninfo') FROM 'port=(\d+)
     'pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history', 0, 1000000, true) END
   FROM public.outside_writes)";
 
-// A row is locked by the open transaction in its xmax. The last statement has the transfers that
-// the snapshot of the last poll did not see.
+// A row's xmax identifies the open transaction that has locked the row. The last statement lists
+// the transfers that were not visible in the previous poll's snapshot.
 constexpr std::string_view shardSql = R"(SELECT backend_xid, wait_event_type = 'Lock', query
   FROM pg_stat_activity WHERE xact_start IS NOT NULL AND query LIKE '/* T%';
 SELECT name, balance, xmax FROM public.accounts ORDER BY name LIMIT 257;
@@ -34,16 +34,17 @@ SELECT (SELECT is_called FROM public.outside_writes), pg_current_snapshot(), sum
 
 constexpr std::size_t maxStoredKeys = 256;
 
-/// A position of 0 is not known.
+/// Returns how many bytes `own` lags behind `ahead`. Returns 0 if `own` is 0, which means unknown.
 std::uint64_t distanceBehind(std::uint64_t own, std::uint64_t ahead)
 {
     return own != 0 && ahead > own ? ahead - own : 0;
 }
 
-/// Tools such as pg_basebackup, and the first copies of subscribed tables, come and go.
+/// Returns true for a lasting replication stream. Tools such as pg_basebackup and the initial table
+/// copies of a subscription are excluded, because their connections are temporary.
 bool isStream(std::string_view name, std::string_view state)
 {
-    // The name of a copy has "_OID_sync_OID", and such an OID has at least five digits.
+    // The name of a table copy contains "_OID_sync_OID", where an OID has at least five digits.
     constexpr std::size_t digits = 5;
     const auto sync = name.rfind("_sync_");
     const bool isCopy = sync != std::string_view::npos && sync >= digits
@@ -58,7 +59,8 @@ std::ptrdiff_t streamsOf(const State& state)
         state.standbys, [](const auto& each) { return isStream(each.first, each.second.state); });
 }
 
-/// Only the slot's name links a subscription to its publisher. None if several have that slot.
+/// Returns the member that publishes to this subscription slot. The slot's name is the only link
+/// between them, so the result is empty unless exactly one member has such a slot.
 NodeId publisherOf(const std::string& slot, const State& own,
                    std::span<const describe::Value> newest)
 {
@@ -150,8 +152,8 @@ private:
         } else if (m_probed == ProbeTarget::Shard) {
             sql += fmt::format(shardSql, literalOf(m_snapshot));
         }
-        // A new session costs far more than a poll. On a busy machine, the usual patience would
-        // end each one before its first answer.
+        // Opening a session takes far longer than a poll. On a busy machine, the normal timeout
+        // would close every new session before its first response.
         if (!m_connection.isOpen() && m_probed != ProbeTarget::Foreign) {
             timeout *= 10;
         }
@@ -240,7 +242,8 @@ private:
         }
     }
 
-    /// A standby tells its primary no address, so only our own ones are known as members.
+    /// Reads the primary's list of standbys. The list has no address at which a standby can be
+    /// reached, so only the standbys that Lightcone started can be mapped to members.
     void readStandbys(const SqlRows& rows, const std::string& ownName, State& state) const
     {
         const bool namesMembers = m_probed == ProbeTarget::Replica && state.role == Role::Primary;
@@ -273,7 +276,8 @@ private:
                 state.slots[cells.text(0)] = {cells.isTrue(1), distanceBehind(from, state.offset),
                                               cells.text(3), cells.isTrue(4)};
             state.slotBytes = std::max(state.slotBytes, slot.retainedBytes);
-            // PostgreSQL or Patroni advance a standby's copies of slots, which nobody uses yet.
+            // A standby may hold copies of the primary's slots, which PostgreSQL or Patroni
+            // advances. Such a copy is normally inactive, so it raises no alarm.
             constexpr std::uint64_t maxOfCopy = 64 << 20;
             const bool isCopy =
                 state.role == Role::Backup && (cells.isTrue(5) || slot.retainedBytes < maxOfCopy);
@@ -284,7 +288,8 @@ private:
         }
     }
 
-    /// A subscriber has a WAL of its own, whose positions cannot be compared with the others'.
+    /// Reads the logical subscriptions. A subscriber has its own WAL, whose positions cannot be
+    /// compared with those of other members.
     void readSubscriptions(const SqlRows& rows, State& state, MemberStatus& status)
     {
         const auto logical = std::ranges::count_if(state.slots, [](const auto& each) {
@@ -320,7 +325,7 @@ private:
             found.push_back({"alarm", "", alarm, alarm});
         }
         if (state.role == Role::Backup && state.link == Link::Down) {
-            // Without primary_conninfo it may be meant to read an archive.
+            // A standby without primary_conninfo may be meant to read an archive, so only warn.
             found.push_back({"noStream", "", "", "it streams from no server",
                              status.isTrue(15) ? Level::Warning : Level::Alarm});
         }
@@ -333,7 +338,8 @@ private:
         }
     }
 
-    /// Several standbys can have one name.
+    /// Reports the standbys that have disconnected. Several standbys can share a name, so the
+    /// connections are counted per name.
     void findLostStandbys(const SqlRows& rows, const RowReader& status, MemberStatus& memberStatus)
     {
         constexpr std::size_t maxNames = 64;
@@ -411,14 +417,14 @@ private:
             evidence.committed.push_back(number);
             m_outcomes[number] = Outcome::Committed;
         }
-        std::map<std::string_view, TransactionId> owners; // by their xid
+        std::map<std::string_view, TransactionId> owners; // keyed by PostgreSQL's xid
         std::map<TransactionId, Instant> since;
         for (const auto& row : tables[PreparedOnes]) {
             const RowReader cells(row);
             if (const auto number = transactionNamed(cells.raw(0)); number != 0) {
                 evidence.prepared.insert(number);
                 const auto known = m_since.try_emplace(number, m_loop.now() - cells.millis(4));
-                if (m_outcomes.contains(number)) { // it was committed during this poll
+                if (m_outcomes.contains(number)) { // the transfer committed during this poll
                     state.prepared.erase(cells.text(0));
                 } else {
                     state.branches[number] = {true, since[number] = known.first->second};
@@ -466,7 +472,8 @@ private:
                 state.locks.push_back({owner->second, RowReader(row).text(0)});
             }
         }
-        for (const auto& work : waiters) { // it wants the first account that it does not hold
+        // A blocked transaction waits for the first of its accounts that it has not locked yet.
+        for (const auto& work : waiters) {
             const auto requested = std::ranges::find_if(work.changes, [&](const auto& change) {
                 return std::ranges::none_of(state.locks, [&](const RowLock& lock) {
                     return lock.transaction == work.transaction && lock.key == change.first;
@@ -483,18 +490,19 @@ private:
     SqlConnection m_connection;
     MemberResolver m_resolve;
     ProbeTarget m_probed;
-    Address m_sender; ///< from which a standby has last streamed
+    Address m_sender; ///< the server from which this standby last streamed
 
-    // Of a foreign server.
+    // Used only for a server that Lightcone did not start.
     DeniedObjects m_denied;
     Instant m_rightsAt{};
-    std::map<std::string, int> m_standbys; ///< the most of each name, since it has had its role
+    /// The highest number of standbys seen with each name since the server's role last changed.
+    std::map<std::string, int> m_standbys;
     bool m_wasStandby = false;
-    bool m_isPhysical = false; ///< it has been a standby, or has had one
+    bool m_isPhysical = false; ///< true if the server has ever been a standby or had a standby
 
-    // Of a shard.
+    // Used only for a shard.
     std::string m_snapshot = "1:1:";
-    std::map<TransactionId, Instant> m_since; ///< the prepared ones
+    std::map<TransactionId, Instant> m_since; ///< when each prepared transaction was prepared
     std::map<TransactionId, Outcome> m_outcomes;
 };
 

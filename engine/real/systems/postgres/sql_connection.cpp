@@ -46,7 +46,8 @@ void SqlConnection::close()
 
 bool SqlConnection::isOpen()
 {
-    // The first read may bring the server's last words, and only the second one its end.
+    // Read twice: the first read may return the server's final message, and only the second the
+    // EOF.
     if (m_session != nullptr
         && (pq().consumeInput.call(m_session) == 0 || pq().consumeInput.call(m_session) == 0)) {
         close();
@@ -164,7 +165,8 @@ void SqlConnection::addResult(void* result)
 {
     const auto status = pq().resultStatus.call(result);
     if (status != Libpq::commandOk && status != Libpq::tuplesOk) {
-        // Only an ERROR is certain to have rolled the transaction back.
+        // Keep the SQLSTATE only for severity ERROR, which guarantees that the transaction rolled
+        // back.
         const auto text = fieldOf(result, 'M');
         m_result.code = fieldOf(result, 'V') == "ERROR" ? fieldOf(result, 'C') : "";
         m_result.error = text.empty() ? "its answer is not understood" : text;
@@ -182,8 +184,8 @@ void SqlConnection::addResult(void* result)
     }
 }
 
-/// The reason of each attempt, without the address. libpq may try with TLS and then without, and
-/// only the first reason says that the password is wrong.
+/// Returns the reasons of all connection attempts, without the address. libpq may try with TLS and
+/// then without, and only the first attempt's reason says that the password is wrong.
 std::string SqlConnection::lastError() const
 {
     constexpr std::string_view attempt = "connection to server ";

@@ -15,7 +15,7 @@ bool isWordLetter(char c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-/// Removes all up to the end of the mark. Without the mark, nothing is left.
+/// Removes the text up to and including `mark`. If there is no mark, removes all and returns false.
 bool skipPast(std::string_view& text, std::string_view mark)
 {
     const auto place = text.find(mark);
@@ -47,7 +47,8 @@ AskStream askStreamIn(std::string_view sql)
 
 } // namespace
 
-/// A new account is committed first, so that the probe can see the lock on its row.
+/// Returns the SQL for a shard's part of a transfer. New accounts are committed in a transaction of
+/// their own first, so that the probe can see the locks on their rows.
 std::string sqlOf(const Work& work)
 {
     std::string opens;

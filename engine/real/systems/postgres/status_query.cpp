@@ -41,12 +41,12 @@ SELECT gid, owner, database, to_char(prepared AT TIME ZONE 'UTC', 'YYYY-MM-DD HH
   (extract(epoch FROM clock_timestamp() - prepared) * 1000)::bigint, transaction
   FROM pg_prepared_xacts x ORDER BY prepared LIMIT )";
 
-/// A text of the status that needs a right.
+/// A part of the status query that needs a privilege.
 struct GuardedSql
 {
     std::string_view function;
-    std::string_view text; ///< a call, or the name of a view
-    std::string_view otherwise{}; ///< of a call
+    std::string_view text; ///< a function call or the name of a view
+    std::string_view otherwise{}; ///< replaces a denied call; empty for a view
 };
 
 constexpr auto guardedSql = std::to_array<GuardedSql>({

@@ -1,5 +1,5 @@
-// The formats are those of xlog_internal.h, xlogrecord.h and heapam_xlog.h, in the byte order of
-// this machine, on which the servers run.
+// The formats are defined in PostgreSQL's xlog_internal.h, xlogrecord.h and heapam_xlog.h. They use
+// this machine's byte order, because the servers run on this machine.
 #include "engine/real/systems/postgres/wal_reader.h"
 
 #include "engine/describe/utf8.h"
@@ -17,7 +17,7 @@ constexpr std::size_t recordHeaderSize = 24;
 constexpr std::size_t maxKeptOfRecord = 4096;
 constexpr std::size_t maxShownEntries = 4;
 
-/// 0 behind the end.
+/// Reads a number at `place`. Returns 0 if the number would extend past the end.
 template <class Number>
 Number numberAt(BytesView bytes, std::size_t place)
 {
@@ -33,7 +33,8 @@ BytesView bytesFrom(BytesView bytes, std::size_t place)
     return bytes.substr(std::min(place, bytes.size()));
 }
 
-/// Takes a text from a row; nothing if it is compressed, stored elsewhere, or no text.
+/// Reads a text column at `place` and advances `place`. Returns nullopt if the value is compressed,
+/// stored out of line, or malformed.
 std::optional<std::string> takeText(BytesView row, std::size_t& place)
 {
     constexpr std::size_t longestShown = 64;
@@ -51,7 +52,8 @@ std::optional<std::string> takeText(BytesView row, std::size_t& place)
     return describe::asUtf8(describe::utf8Prefix(text, longestShown));
 }
 
-/// The table kv is known by its shape: two columns of text. Of a deleted row there is only the key.
+/// Decodes a row of the table `kv`, which is recognised by having exactly two text columns. For a
+/// deleted row, the WAL contains only the key.
 std::optional<Entry> entryOfTuple(BytesView tuple, bool isDeleted)
 {
     constexpr std::size_t loggedHeader = 5;
@@ -74,8 +76,8 @@ std::optional<Entry> entryOfTuple(BytesView tuple, bool isDeleted)
 
 struct RecordParts
 {
-    std::uint32_t relation = 0; ///< of the first block
-    BytesView blockData{}; ///< likewise
+    std::uint32_t relation = 0; ///< the relation of the first block
+    BytesView blockData{}; ///< the data of the first block
     BytesView mainData{};
 };
 
@@ -93,11 +95,13 @@ RecordParts partsOfRecord(BytesView record)
         const auto flags = numberAt<std::uint8_t>(record, place + 1);
         dataSize = first ? numberAt<std::uint16_t>(record, place + 2) : dataSize;
         place += 4;
-        if ((flags & 0x10U) != 0) { // an image of the page, which we never let it compress
+        // A full-page image follows. Lightcone's configuration never enables its compression.
+        if ((flags & 0x10U) != 0) {
             dataAt = first ? numberAt<std::uint16_t>(record, place) : dataAt;
             place += 5;
         }
-        if ((flags & 0x80U) == 0) { // not the relation of the block before
+        // The relation is stored only if it differs from that of the previous block.
+        if ((flags & 0x80U) == 0) {
             parts.relation = first ? numberAt<std::uint32_t>(record, place + 8) : parts.relation;
             place += 12;
         }
@@ -118,7 +122,8 @@ void countRecord(BytesView record, Ship& ship)
 {
     constexpr std::uint8_t transactionManager = 1;
     constexpr std::uint8_t heapManager = 10;
-    constexpr std::uint32_t firstUserRelation = 12000; // a single-user server counts from here
+    // The single-user server, which creates the schema, assigns OIDs from this value upwards.
+    constexpr std::uint32_t firstUserRelation = 12000;
     const auto operation = numberAt<std::uint8_t>(record, 16) & 0x70U;
     const auto manager = numberAt<std::uint8_t>(record, 17);
     ++ship.records;
@@ -183,7 +188,8 @@ void WalReader::readPageHeader(BytesView& bytes)
     m_header.clear();
 }
 
-/// The bytes lie within one page. A record begins at a multiple of 8, with its length.
+/// Reads WAL records from bytes that lie within one page. Each record is aligned to 8 bytes and
+/// starts with its length.
 void WalReader::readRecords(BytesView bytes, Ship& ship)
 {
     while (!bytes.empty() && !m_isLost) {
@@ -207,7 +213,8 @@ void WalReader::readRecords(BytesView bytes, Ship& ship)
             m_record.resize(m_left == 0 ? 0 : m_record.size());
         } else if (m_record.size() == 4) {
             const auto length = numberAt<std::uint32_t>(m_record, 0);
-            m_isLost = length < recordHeaderSize; // the rest of a segment is zeros after a switch
+            // After a segment switch, the rest of the segment is zeros, which read as length 0.
+            m_isLost = length < recordHeaderSize;
             m_left = m_isLost ? 0 : length - 4;
         }
     }

@@ -70,7 +70,7 @@ ClientPool::QueuedRequest ClientPool::nextOfLoad()
     return {m_load.workload->body(m_number++), m_loadAct};
 }
 
-/// The next operation of an open loop is due.
+/// Starts the next operation of an open-loop load, or queues it if all clients are busy.
 void ClientPool::handleArrival()
 {
     if (!isLoadActive()) {
@@ -118,8 +118,9 @@ void ClientPool::sendNext(PooledClient& caller)
     }
 }
 
-/// Prefers the member that the cluster names; then one that answers its polls and says that it
-/// serves; then one that has said so.
+/// Chooses the member for a request. The first choice is the system's entry point, such as the
+/// primary that the Sentinels name. The second is a member whose fresh state says that it accepts
+/// requests, and the third a member whose stale state says so.
 NodeId ClientPool::chooseMember(PooledClient& caller)
 {
     const auto& sites = m_layout->sites;
@@ -144,8 +145,8 @@ NodeId ClientPool::chooseMember(PooledClient& caller)
     return caller.member;
 }
 
-/// The request is recorded before it leaves, and its end after the answer, so the history's times
-/// enclose the operation.
+/// Sends a request. The request is recorded before it is sent, and its end after the response has
+/// arrived, so the interval in the history encloses the real operation.
 void ClientPool::begin(PooledClient& caller, const QueuedRequest& wish)
 {
     const auto to = wish.to ? wish.to : chooseMember(caller);

@@ -84,7 +84,9 @@ void OutsideWriteDetector::onPollStarted(NodeId member, EventId last)
     account.asked = last;
 }
 
-/// The count has each write that was done when the poll began, and may have each that is possible.
+/// Detects another client's write from the member's change count. The count includes each of
+/// Lightcone's writes that was done when the poll began, and may include every `possible` write.
+/// Growth beyond that must come from another client.
 std::optional<OutsideWriteDetector::OutsideWrite>
 OutsideWriteDetector::onPoll(NodeId member, const std::optional<ChangeCount>& changes)
 {

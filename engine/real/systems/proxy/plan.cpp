@@ -19,7 +19,7 @@ namespace {
 
 using RandomKind = RandomFaults::Kind;
 
-/// Why a system cannot have an action at any time; empty if it can.
+/// Returns why the system never supports an action, or "" if the action is supported.
 struct UnsupportedActionReason
 {
     const System& system;
@@ -162,7 +162,7 @@ Result<void> checkRealLines(RunPlan& plan)
     return {};
 }
 
-/// The folders that a pattern of Need::folders stands for, the highest version first.
+/// Returns the folders that match a pattern of RequiredProgram::folders, highest version first.
 std::vector<std::filesystem::path> foldersLike(const std::string& pattern)
 {
     glob_t found{};
@@ -271,7 +271,8 @@ Result<sim::Action> actionOf(const scenario::parser::Act& act, const RunPlan& pl
         return fail(why);
     }
     if (std::holds_alternative<scenario::parser::TimerAction>(act)) {
-        return fail(cardOf(faults::actions::Verb::FireTimer).notInSystems); // also for `pick`
+        // The reason for FireTimer also applies to `pick`.
+        return fail(cardOf(faults::actions::Verb::FireTimer).notInSystems);
     }
     if (std::holds_alternative<scenario::parser::MessageAction>(act)) {
         return fail("real systems do not support manual stepping: expected a rule");

@@ -33,7 +33,7 @@ std::string errnoText()
     return std::generic_category().message(errno);
 }
 
-/// Not open if the folder is in use.
+/// Locks the folder. The returned descriptor is closed if another run holds the lock.
 support::process::Descriptor lockClusterFolder(const std::filesystem::path& folder)
 {
     support::process::Descriptor lock(
@@ -44,10 +44,11 @@ support::process::Descriptor lockClusterFolder(const std::filesystem::path& fold
     return lock;
 }
 
-/// A folder stays behind if its watchdog was killed too, or the machine has stopped.
+/// Removes the folders of earlier runs. A folder is left behind if the watchdog was killed together
+/// with Lightcone, or if the machine went down.
 void removeAbandonedFolders(const std::filesystem::path& parent)
 {
-    constexpr std::time_t youngest = 60; // a new folder is not locked yet
+    constexpr std::time_t youngest = 60; // in seconds; a newer folder may not be locked yet
     std::error_code error;
     for (std::filesystem::directory_iterator each(parent, error), end; !error && each != end;
          each.increment(error)) {
@@ -74,8 +75,8 @@ std::string randomSecret()
     return fmt::format("{:08x}{:08x}{:08x}{:08x}", device(), device(), device(), device());
 }
 
-/// While it lives, this thread opens files as another user. In a container, root may not look at
-/// the descriptors of another user's processes, but that user may.
+/// Makes this thread access files as another user for the object's lifetime. This is needed in a
+/// container, where root may not inspect the descriptors of another user's processes.
 class ScopedFileUser
 {
 public:
@@ -156,7 +157,8 @@ Result<std::unique_ptr<Processes>> Processes::prepare(const RunPlan& plan,
             }
         }
     }
-    // Only now, so that we write nothing into a folder that another user can change.
+    // Change the folders' owner last, so that Lightcone never writes into a folder that another
+    // user can modify.
     for (const auto& site : made->m_layout.sites) {
         const auto done =
             made->isService(site.member.id) ? Result<void>() : made->changeOwner(site.folder);
@@ -167,7 +169,8 @@ Result<std::unique_ptr<Processes>> Processes::prepare(const RunPlan& plan,
     return {std::move(made)};
 }
 
-/// `nobody` and not the system's own user, who has rights over the machine's own cluster.
+/// Chooses `nobody` as the user if Lightcone runs as root and the system refuses root. The system's
+/// own user, such as `postgres`, would have access to the machine's real cluster.
 Result<void> Processes::chooseUser()
 {
     if (!m_plan->system->traits().refusesRoot || ::geteuid() != 0) {
@@ -221,8 +224,9 @@ Result<void> Processes::addSite(const node::Member& member, std::uint16_t proxyP
     return {};
 }
 
-/// A socket that is bound but does not listen keeps the system from handing its port out, also
-/// while the member is down. A server that sets SO_REUSEADDR too can listen on it.
+/// Reserves a port with a socket that is bound but does not listen. The kernel then gives the port
+/// to no other process, even while the member is down. A server that also sets SO_REUSEADDR can
+/// still listen on the port.
 Result<std::uint16_t> Processes::reservePort()
 {
     support::process::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
@@ -251,8 +255,8 @@ NodeId Processes::resolve(std::string_view identity) const
     return {};
 }
 
-/// The program gets none of our environment: ETCD_LISTEN_METRICS_URLS and the like would open
-/// other addresses.
+/// Starts the member's program without Lightcone's environment. Variables such as
+/// ETCD_LISTEN_METRICS_URLS would make it listen on additional addresses.
 Result<void> Processes::start(NodeId id)
 {
     auto& member = m_members[id.value - 1];
@@ -302,7 +306,8 @@ std::optional<NodeId> Processes::diallerOf(std::uint16_t from, std::uint16_t to)
             return NodeId(i + 1);
         }
     }
-    // A member that has closed it meanwhile must not pass as a stranger.
+    // No member owns the socket. Check that it still exists, so that a member that has just closed
+    // it is not mistaken for an outside process.
     return inodeOfSocket(from, to) ? std::optional(NodeId{}) : std::nullopt;
 }
 

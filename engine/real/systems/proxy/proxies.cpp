@@ -9,12 +9,13 @@ namespace lightcone::real::systems {
 using trace::DropReason;
 using trace::Life;
 
-/// A connection through a proxy. Side 0 has dialled, side 1 listens. Each side queues what it has
-/// sent, so a delay costs no throughput.
+/// A connection through a proxy. Side 0 is the dialler and side 1 the listener. Each side has a
+/// queue of the frames that it has sent, so a delay does not reduce throughput.
 class Proxies::Tunnel
 {
 public:
-    /// dialler: none for a process that is no member. Its bytes meet no fault and are not decoded.
+    /// `dialler` is empty for a process that is not a member. The bytes of such a process are not
+    /// decoded, and no fault affects them.
     Tunnel(Proxies& owner, NodeId dialler, NodeId listener, std::unique_ptr<Connection> accepted)
         : m_owner(owner)
         , m_sides{Side(*owner.m_loop, dialler), Side(*owner.m_loop, listener)}
@@ -43,7 +44,7 @@ public:
             for (auto& queued : m_sides[side].queue) {
                 queued.heldBy = queued.heldBy == released ? 0 : queued.heldBy;
             }
-            // What a crashed member wrote and we have not read is lost, so it sends nothing later.
+            // Discard the unread bytes of a crashed member, so that it never sends after its crash.
             if (m_sides[side].connection && lifeOf(side) == Life::Crashed) {
                 ended(side);
             }
@@ -118,7 +119,8 @@ private:
                 [this, side] { pump(1 - side); }};
     }
 
-    /// A handshake gets through neither a cut that holds back nor to a paused member.
+    /// Connects to the listener, unless a cut holds bytes back or the listener is paused. A real
+    /// handshake would not complete in those cases either.
     void dial()
     {
         if (m_over || m_open || m_sides[1].connection || holdsBack(0) || holdsBack(1)
@@ -155,7 +157,8 @@ private:
 
     void receive(std::size_t side, BytesView bytes)
     {
-        // While a fault holds up the handshake, the dialler's messages are recorded as under way.
+        // Buffer the bytes while the proxy is connecting to the listener. If a fault has kept the
+        // proxy from dialling, the messages are instead recorded as in flight.
         if (!m_open && m_sides[1].connection) {
             m_early += bytes;
             m_sides[0].connection->setReading(m_early.size() < maxQueued);
@@ -206,14 +209,15 @@ private:
         m_sides[side].queue.push_back(std::move(queued));
     }
 
-    /// Whether the first parcel of a side can leave now. It notes there if a cut loses it.
+    /// Returns true if the first queued frame of a side can be passed on or dropped now. Marks the
+    /// frame as lost if a cut drops it.
     bool isReady(std::size_t side, QueuedFrame& queued)
     {
         if (const auto wait = queued.due - m_owner.m_recorder->now(); wait > Duration::zero()) {
             m_sides[side].alarm.set(wait, [this, side] { pump(side); });
             return false;
         }
-        // Bytes that are not understood cannot be lost one message at a time.
+        // Undecoded bytes cannot be dropped message by message, so a cut always holds them back.
         if (holdsBack(side) || (isCut(side) && !queued.frame.understood)) {
             return false;
         }
@@ -256,7 +260,8 @@ private:
         }
     }
 
-    /// Returns false if the connection cannot go on.
+    /// Delivers or drops a frame, and appends the bytes to forward to `out`. Returns false if the
+    /// connection must be reset.
     bool pass(std::size_t side, QueuedFrame queued, Bytes& out)
     {
         const auto bytes = m_decoder
@@ -305,7 +310,7 @@ private:
     std::array<Side, 2> m_sides;
     std::unique_ptr<Decoder> m_decoder;
     std::vector<Frame> m_frames;
-    Bytes m_early; ///< of the dialler, until the listener has accepted
+    Bytes m_early; ///< the dialler's bytes, buffered until the listener has accepted
     bool m_open = false;
     bool m_over = false;
 };
@@ -378,7 +383,8 @@ void Proxies::accept(NodeId listener, std::unique_ptr<Connection> accepted)
 
 void Proxies::reapplyFaults(std::uint32_t released)
 {
-    // A member that is down refuses connections, which its peers treat otherwise than a reset.
+    // The proxy of a crashed member refuses connections instead of accepting and resetting them,
+    // because peers react differently to the two.
     const auto listens = [this](NodeId id) { return m_recorder->lifeOf(id) != Life::Crashed; };
     for (std::uint32_t i = 0; i < m_acceptors.size(); ++i) {
         m_acceptors[i]->setListening(listens(NodeId(i + 1)));

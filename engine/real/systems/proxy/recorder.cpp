@@ -16,12 +16,13 @@ using trace::Life;
 
 namespace {
 
-/// From this age on, a silence gets an event where no other one would show it.
+/// A member that has not responded for this long gets a note, unless another event occurs that
+/// shows its stale state.
 constexpr Duration noticedSilence = std::chrono::seconds(1);
 
-/// The fields in which a state differs from an earlier one: "role leader, term 3". With
-/// `onlyStanding`, those that say who leads. Gauges and details never count, because a note for
-/// each of their changes would drown the messages.
+/// Lists the fields that differ between two states, such as "role leader, term 3". With
+/// `onlyStatus`, only the role, epoch and peer fields count. Gauges and details never count,
+/// because a note for each of their changes would bury the messages.
 std::string changedFieldsText(const describe::Value& before, const describe::Value& after,
                               bool onlyStatus, const describe::NodeNames& names)
 {
@@ -41,7 +42,7 @@ std::string changedFieldsText(const describe::Value& before, const describe::Val
     return text;
 }
 
-/// The role for the lane of a member that has not said its own yet: one that draws no attention.
+/// Returns an inconspicuous role, which a member's lane shows until the member reports its own.
 describe::Value modestRoleOf(const describe::Shape& state)
 {
     const auto index = state.fieldWith(Facet::Role);
@@ -93,7 +94,8 @@ support::hosting::Journal& Recorder::journal()
     return m_journal;
 }
 
-/// Other threads read an event as soon as it is recorded, so its states are kept before it.
+/// Records an event. The states that it changes are stored first, because other threads can read
+/// the event as soon as it is in the trace.
 EventId Recorder::add(trace::Event event)
 {
     event.at = journal().now();
@@ -212,14 +214,15 @@ void Recorder::drop(EventId sent, trace::DropReason reason)
     add(std::move(event));
 }
 
-/// The member's state counts from the next event on.
+/// Stores the member's state, which takes effect at the next event.
 void Recorder::recordState(NodeId id)
 {
     const auto& member = m_members[id.value - 1];
     Bytes bytes;
     if (member.state.exists()) {
         encode(member.state, bytes);
-        ByteWriter(bytes).zigzag(member.age.count()); // System::withAge() without a copy
+        // Appending the age gives the encoding of System::withAge() without copying the state.
+        ByteWriter(bytes).zigzag(member.age.count());
     }
     m_log->recordState(EventId(last().value + 1), id, std::move(bytes));
 }
@@ -237,8 +240,9 @@ void Recorder::updateLane(NodeId id)
                          epoch != nullptr ? *epoch : describe::Value());
 }
 
-/// A change of who leads is an event. Any other waits for the next event; one that is more than a
-/// gauge's gets its own at the next tick().
+/// Records the result of a poll. A new role, epoch or peer becomes a note at once. Any other change
+/// takes effect at the next event. If no event occurs before the next tick(), the change gets its
+/// own note, unless only gauges have changed.
 void Recorder::onPoll(NodeId id, describe::Value state, Instant asked,
                       const std::optional<ChangeCount>& changes)
 {

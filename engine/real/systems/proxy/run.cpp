@@ -22,7 +22,7 @@ constexpr Duration longestPoll = std::chrono::seconds(1);
 
 } // namespace
 
-/// What each action does to the cluster.
+/// Applies each kind of action to the cluster.
 struct SystemRun::ActionApplier
 {
     SystemRun& run;
@@ -71,7 +71,8 @@ struct SystemRun::ActionApplier
     {
         const auto changes = run.m_network.apply(fault);
         run.logNetwork();
-        auto& journal = run.m_recorder.journal(); // One instant makes them one mark in a picture.
+        // All changes get the same timestamp, so that the views draw them as one marker.
+        auto& journal = run.m_recorder.journal();
         for (const auto& change : changes) {
             journal.add(change.event(act, {}));
         }
@@ -200,7 +201,7 @@ void SystemRun::boot(NodeId id, EventId cause)
         m_loop, layout, id, [this](auto name) { return m_processes->resolve(name); })};
 }
 
-/// The member's process is gone.
+/// Records a crash after the member's process has ended, and updates its clients and proxies.
 void SystemRun::recordCrash(NodeId id, EventId cause, trace::CrashReason reason)
 {
     m_recorder.add({cause, {}, id, {}, Kind::Crash, static_cast<std::uint8_t>(reason)});
@@ -226,7 +227,8 @@ void SystemRun::runOnce(Duration maximum)
     }
 }
 
-/// The lines see the events of each step before the next one runs.
+/// Runs the services' due steps. The scenario runs after each step, so that a line such as `until`
+/// sees a step's events before the next step begins.
 void SystemRun::stepServices()
 {
     constexpr int maxSteps = 64;
@@ -280,7 +282,9 @@ void SystemRun::tick()
         m_report.problem = fmt::format("out of memory after {} events", m_ticked.value);
         m_stops = true;
     }
-    m_served = {}; // the judge of the history makes no event
+    // Run the script again even without a new event, because the history check finishes without
+    // one.
+    m_served = {};
     awaitReadiness();
 }
 
@@ -301,8 +305,8 @@ void SystemRun::stepProcedure()
         return;
     }
     for (const auto& line : *lines) {
-        (void)perform(
-            support::hosting::parseUserCommand(line).value()); // a person may have been faster
+        // Ignore a failure: the user may already have performed the same action manually.
+        (void)perform(support::hosting::parseUserCommand(line).value());
     }
 }
 
@@ -370,7 +374,7 @@ void SystemRun::recordVerdicts()
             m_report.hasUnexpectedViolation = m_report.hasUnexpectedViolation
                 || !m_script.script().expectsViolation(about().card.invariants[i].name);
         } else {
-            // The doubt may pass, so this is no record of a verdict.
+            // An inconclusive result may still change, so record it as a note and not as a verdict.
             const auto node = verdict.event ? (*m_recorder.trace())[verdict.event].node : NodeId{};
             m_recorder.addText(Kind::Note, node, verdict.event,
                                analysis::checkers::recordedText(verdict));
@@ -460,7 +464,7 @@ Result<void> SystemRun::perform(const scenario::parser::Statement& statement)
                        std::holds_alternative<scenario::parser::Load>(act) ? toText(act) : "");
 }
 
-/// line: empty if it follows from the action.
+/// Applies and records an action. `line` is its scenario text; if empty, the text is generated.
 Result<void> SystemRun::applyAction(const sim::Action& action, std::string line)
 {
     if (isOver()) {
@@ -488,7 +492,7 @@ Result<void> SystemRun::applyAction(const sim::Action& action, std::string line)
     return {};
 }
 
-/// The links count from the next event on.
+/// Stores the state of the links and rules, which takes effect at the next event.
 void SystemRun::logNetwork()
 {
     const std::string words =
@@ -511,7 +515,8 @@ bool SystemRun::knowsWritesUpTo(Instant time) const
            });
 }
 
-/// Another thread judges, because the proxies cannot wait.
+/// Returns the verdict on the history, or nullopt while it is pending. The check runs on another
+/// thread, because it must not block the proxies.
 std::optional<analysis::checkers::Verdict> SystemRun::checkHistory(EventId last)
 {
     if (!m_checker) {

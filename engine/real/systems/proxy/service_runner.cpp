@@ -42,7 +42,9 @@ public:
     void serviceHasCrashed()
     {
         if (m_open) {
-            m_open = std::make_shared<Done>(std::move(*m_open)); // the service cannot answer now
+            // Move the callback to a new pointer, so that a late reply of the service cannot reach
+            // it.
+            m_open = std::make_shared<Done>(std::move(*m_open));
             abandonRequest({}, node::Answer::Unknown, "has crashed");
         }
     }

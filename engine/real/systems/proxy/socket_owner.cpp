@@ -20,7 +20,7 @@ namespace lightcone::real::systems {
 
 namespace {
 
-/// Asks the kernel for this one socket. Nothing if it does not say.
+/// Looks up the socket's inode through netlink. Returns nullopt if the kernel does not report it.
 std::optional<std::uint64_t> inodeByNetlink(std::uint16_t from, std::uint16_t to)
 {
     const support::process::Descriptor link(
@@ -51,7 +51,7 @@ std::optional<std::uint64_t> inodeByNetlink(std::uint16_t from, std::uint16_t to
     return isSent ? std::optional<std::uint64_t>(answer.body.idiag_inode) : std::nullopt;
 }
 
-/// Reads the table of all sockets, which takes milliseconds.
+/// Looks up the socket's inode in /proc/net/tcp, which takes milliseconds. Returns 0 if not found.
 std::uint64_t inodeByTable(std::uint16_t from, std::uint16_t to)
 {
     const auto ends =
@@ -60,7 +60,7 @@ std::uint64_t inodeByTable(std::uint16_t from, std::uint16_t to)
     for (std::string line; std::getline(table, line);) {
         if (const auto place = line.find(ends); place != std::string::npos) {
             std::istringstream fields(line.substr(place + ends.size()));
-            std::string skipped; // state, queues, timer, retransmits, uid, time-out
+            std::string skipped; // state, queues, timer, retransmits, uid, timeout
             for (int i = 0; i < 6; ++i) {
                 fields >> skipped;
             }
@@ -72,7 +72,7 @@ std::uint64_t inodeByTable(std::uint16_t from, std::uint16_t to)
     return 0;
 }
 
-/// Whether the test holds for an entry of a folder, which may vanish meanwhile.
+/// Returns true if any entry of the folder passes the test. Tolerates a folder that disappears.
 template <class Test>
 bool anyEntryOf(const std::string& folder, Test test)
 {

@@ -109,7 +109,7 @@ node::Pictures picturesOfRedis()
         {"", "role=primary and acknowledged", "has {acknowledged.size} replicas"},
         {"", "role=primary", "has no replica"},
     };
-    // In Redis Cluster they would join each primary to the replicas of all shards.
+    // Draw no lines in Redis Cluster, where they would join each primary to all shards' replicas.
     pictures.lines = {{"role=primary and !strays and !cluster", "role=backup|joining and !strays"}};
     pictures.boards = {{"replicas",
                         "",

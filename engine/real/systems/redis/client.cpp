@@ -9,7 +9,8 @@ namespace lightcone::real::systems::redis {
 
 namespace {
 
-// It answers 1, or with what the key holds. Replicas get only its SET.
+// The compare-and-swap script. It returns 1 on success, and otherwise the key's current value. Only
+// its SET is replicated.
 constexpr std::string_view swapScript = "local held = redis.call('GET', KEYS[1]) "
                                         "if held ~= (ARGV[2] or false) then return held end "
                                         "redis.call('SET', KEYS[1], ARGV[1]) "
@@ -30,7 +31,7 @@ Bytes commandFor(const Request& request)
     return commandOf({kv::isRead(request) ? "GET" : "DEL", kv::keyOf(request)});
 }
 
-/// None if the answer fits no request of that kind.
+/// Converts a response to a result. Returns nullopt if the response does not fit the request.
 std::optional<kv::Result> resultFor(const Request& request, RespValue answer)
 {
     using kv::Outcome;

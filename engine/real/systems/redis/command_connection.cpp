@@ -42,7 +42,7 @@ void CommandConnection::receive(BytesView bytes)
         end(fail(address().text() + " " + what));
     };
     while (auto answer = m_reader.read(bytes)) {
-        // Like redis-cli it goes on after a failed login: Sentinels often need none.
+        // Like redis-cli, continue after a failed login, because Sentinels often need no password.
         if (std::exchange(m_logsIn, false)) {
             continue;
         }
@@ -69,7 +69,8 @@ void CommandConnection::receive(BytesView bytes)
 
 void CommandConnection::end(const Error& error)
 {
-    Result<Responses> result = error; // The error may belong to the connection.
+    // Copy the error first, because the connection that is destroyed below may own it.
+    Result<Responses> result = error;
     m_mayHaveArrived = m_connection->wasOpen();
     m_connection.reset();
     m_responses.clear();

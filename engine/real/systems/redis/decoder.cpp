@@ -13,16 +13,17 @@ namespace lightcone::real::systems::redis {
 
 namespace {
 
-constexpr std::size_t maxOpenCommands = 4096; // Sentinel stops at 100
+// A Sentinel itself never has more than 100 commands pending on a connection.
+constexpr std::size_t maxOpenCommands = 4096;
 constexpr RespLimits limitsOfMembers{.text = 65'536, .texts = 131'072, .elements = 64};
 
-/// What the answer to a command will be.
+/// Describes the reply that a pending command expects.
 struct ExpectedReply
 {
     enum class Kind : std::uint8_t { Plain, Pong, Info, Sync, Opinion, Vote, Obeyed };
 
     Kind kind = Kind::Plain;
-    NodeId primary{}; ///< that the command has named
+    NodeId primary{}; ///< the primary that the command named
     std::uint64_t number = 0; ///< the offset of a Sync, the epoch of a Vote
 };
 
@@ -62,7 +63,8 @@ public:
     }
 
 private:
-    /// RESP has no marks at which a reader could find its place again.
+    /// Returns true if decoding has failed in this direction. The failure is permanent, because
+    /// RESP has no markers at which a reader could resynchronise.
     [[nodiscard]] bool isLost(StreamDirection direction) const
     {
         if (direction == StreamDirection::FromDialler) {
@@ -91,7 +93,7 @@ private:
     std::optional<Message> command(const RespValue& words)
     {
         const auto name = commandNameOf(words);
-        if (name == "REPLCONF" && words[1].is("ACK")) { // It gets no answer.
+        if (name == "REPLCONF" && words[1].is("ACK")) { // Redis does not reply to an ACK.
             const auto offset = countIn(words[2].text);
             const auto written = m_stream ? m_stream->lastWrite() : 0;
             const auto before = std::exchange(m_acknowledged, offset);
@@ -131,7 +133,8 @@ private:
                 words[1].is("listening-port") || words[1].is("ip-address") || words[1].is("capa");
             return Handshake{known ? words[1].text : "?"};
         }
-        if (name == "PSYNC") { // It names the first byte that the replica lacks.
+        // PSYNC's offset is the first byte that the replica lacks, hence the -1.
+        if (name == "PSYNC") {
             awaited = {Is::Sync, {}, std::max<std::uint64_t>(countIn(words[2].text), 1) - 1};
             return AskSync{shortReplicationId(words[1].text), awaited.number};
         }
@@ -142,7 +145,7 @@ private:
         return isHousekeeping && !m_chatter ? std::nullopt : std::optional<Message>(Command{name});
     }
 
-    /// A change of the role. In a transaction it counts when EXEC is sent.
+    /// Decodes a role change (REPLICAOF or SLAVEOF). Inside MULTI, the message is emitted at EXEC.
     std::optional<Message> change(const std::string& name, const RespValue& words,
                                   ExpectedReply& awaited)
     {
@@ -175,7 +178,8 @@ private:
         return AskDown{awaited.primary, awaited.number};
     }
 
-    /// "ip,port,run id,epoch,group,primary's ip,primary's port,primary's epoch"
+    /// Decodes a Sentinel's hello, which has the format "ip,port,run id,epoch,group,primary's
+    /// ip,primary's port,primary's epoch".
     std::optional<Message> hello(std::string_view text)
     {
         std::array<std::string_view, 8> parts;
@@ -202,7 +206,7 @@ private:
             awaited = m_awaited.front();
             m_awaited.pop_front();
         }
-        // A transaction answers with a list, which begins with the answer to REPLICAOF.
+        // The reply to EXEC is a list, whose first element is the reply to REPLICAOF.
         const auto& outcome =
             awaited.kind == Is::Obeyed && !value.elements.empty() ? value[0] : value;
         if (outcome.kind == RespValue::Kind::Error) {
@@ -232,7 +236,7 @@ private:
         return std::nullopt;
     }
 
-    /// "FULLRESYNC id offset" or "CONTINUE id"
+    /// Decodes the reply to PSYNC, which is "FULLRESYNC id offset" or "CONTINUE id".
     std::optional<Message> sync(std::string_view text, std::uint64_t offset)
     {
         const auto word = takeUntil(text, ' ');
@@ -258,10 +262,10 @@ private:
     std::deque<ExpectedReply> m_awaited;
     bool m_answersAreLost = false;
     bool m_inTransaction = false;
-    std::optional<Message> m_change; ///< that waits for its EXEC
+    std::optional<Message> m_change; ///< the role change that waits for EXEC
     std::optional<ReplicationReader> m_stream;
     std::uint64_t m_acknowledged = 0;
-    std::uint64_t m_primaryEpoch = 0; ///< the highest in a hello
+    std::uint64_t m_primaryEpoch = 0; ///< the highest primary epoch seen in a hello
 };
 
 bool shipsRequest(const Ship& ship, const Request& request)
@@ -270,7 +274,7 @@ bool shipsRequest(const Ship& ship, const Request& request)
     return entry && std::ranges::find(ship.entries, *entry) != ship.entries.end();
 }
 
-/// The answers to commands.
+/// Returns true if `text` is a kind of reply that the command `asked` can get.
 bool isAnswerTo(const Message& asked, const Message& text)
 {
     return (isAnyOf<Ping>(asked) && isAnyOf<Pong>(text))

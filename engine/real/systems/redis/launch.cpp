@@ -6,8 +6,9 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-// Members learn of each other only what they announce, and each announces its proxy. So a failover
-// leads through proxies too. Redis writes what it learns into its file, and a restart reads that.
+// Each member announces its proxy's address, and members learn only announced addresses. So the
+// connections after a failover pass through the proxies too. Redis saves the learned addresses in
+// its configuration file, and reads them again after a restart.
 namespace lightcone::real::systems::redis {
 
 namespace {
@@ -23,8 +24,9 @@ std::string serverConfiguration(const ClusterLayout& layout, const MemberSite& s
     const auto seconds = [](Duration time) {
         return std::chrono::ceil<std::chrono::seconds>(time).count();
     };
-    // A crash kills a process and not its machine, so fsync would save nothing. A snapshot from a
-    // file takes the same connection as the stream in all versions.
+    // fsync is off, because a crash kills only the process, and the page cache survives. Diskless
+    // sync is off, because a snapshot from a file uses the stream's connection in all Redis
+    // versions.
     auto text = fmt::format("save \"\"\n"
                             "appendonly {}\n"
                             "appendfsync no\n"
@@ -56,7 +58,7 @@ std::string sentinelConfiguration(const ClusterLayout& layout, const MemberSite&
                             runIdOf(site.member.id), site.proxyPort, layout.sites.front().proxyPort,
                             set.quorum != 0 ? set.quorum : set.sentinels / 2 + 1,
                             set.suspectAfter / unit, set.failoverTimeout / unit);
-    // It would find the others by itself, but only after ten seconds.
+    // List the other members, because a Sentinel would need ten seconds to discover them.
     for (const auto& other : layout.sites) {
         if (other.member.role == sentinelRole && &other != &site) {
             text += fmt::format("sentinel known-sentinel lightcone 127.0.0.1 {} {}\n",

@@ -12,7 +12,7 @@ namespace lightcone::real::systems::redis {
 
 namespace {
 
-// All keys and the beginnings of their values, or nothing if there are many.
+// Returns all keys with the start of their values, or nil if there are more than 256 keys.
 constexpr std::string_view storeScript =
     "if redis.call('DBSIZE') > 256 then return false end "
     "local all = {} "
@@ -52,7 +52,7 @@ public:
     {
         m_done = std::move(done);
         m_deadline = m_loop.now() + timeout;
-        // A Sentinel runs no script, and says so.
+        // A Sentinel rejects the script with an error reply, which does not fail the poll.
         const auto data = m_readsData ? commandOf({"EVAL", storeScript, "0"}) : Bytes();
         m_connection.call(commandOf({"INFO"}) + data, data.empty() ? 1 : 2, timeout,
                           [this](const Result<CommandConnection::Responses>& answers) {
@@ -88,7 +88,8 @@ private:
         }
     }
 
-    /// Each refusal stands in the server's ACL log, so it is seldom asked for again.
+    /// Requests the node's view of Redis Cluster. After a refusal the probe waits a minute before
+    /// it asks again, because each refusal adds an entry to the server's ACL log.
     void askClusterNode(ParsedStatus status)
     {
         constexpr Duration afterRefusal = std::chrono::minutes(1);
@@ -116,7 +117,8 @@ private:
 
     void askSentinel(const std::string& info)
     {
-        // It stays with its group, also while that has a primary of which nobody knows yet.
+        // Keep the chosen group while the Sentinel monitors it, even if the group fails over to a
+        // primary that is not a known member yet.
         if (m_group.empty() || info.find(":name=" + m_group + ",") == std::string::npos) {
             if (!m_requestedGroup.empty()) {
                 finish(

@@ -42,7 +42,7 @@ std::optional<Message> ReplicationReader::read(BytesView& bytes)
 
 void ReplicationReader::readHeader(BytesView& bytes)
 {
-    // Empty lines keep the connection alive while the snapshot is made.
+    // Skip the empty lines that the primary sends as keep-alives while it creates the snapshot.
     while (!bytes.empty() && !m_tail.ends_with('\n') && m_tail.size() < longestSnapshotHeader) {
         if (!m_tail.empty() || bytes.front() != '\n') {
             m_tail += bytes.front();
@@ -104,7 +104,7 @@ std::optional<Message> ReplicationReader::readCommands(BytesView& bytes)
     return tells ? std::optional<Message>(std::move(ship)) : std::nullopt;
 }
 
-/// Returns whether the command is worth a message.
+/// Adds a replicated write to `ship`. Returns true if the command should appear as a message.
 bool ReplicationReader::add(const RespValue& command, Ship& ship)
 {
     const auto name = commandNameOf(command);

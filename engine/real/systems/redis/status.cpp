@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t maxKnownMembers = 256;
 constexpr std::uint64_t clusterSlots = 16'384;
 
-/// Adds the member at that address to those that the status names.
+/// Adds the member at this address to `status.others`, and returns its id if it is known.
 NodeId meet(ParsedStatus& status, std::string_view host, std::string_view port,
             std::string_view role, const MemberResolver& resolve)
 {
@@ -38,7 +38,7 @@ NodeId meet(ParsedStatus& status, std::string_view host, std::string_view port,
     return id;
 }
 
-/// Calls visit(value) for the lines "slave0:…", "slave1:…" of a prefix.
+/// Calls visit(value) for each numbered line, such as "slave0:…" and "slave1:…" for prefix "slave".
 template <class Visit>
 void forNumberedLines(std::string_view info, std::string_view prefix, Visit visit)
 {
@@ -73,7 +73,8 @@ std::vector<std::string> alarmsIn(std::string_view info)
 
 void readReplica(ParsedStatus& status, std::string_view info, const MemberResolver& resolve)
 {
-    constexpr std::uint64_t longestSilence = 1'000'000'000; // seconds that fit a Duration
+    // In seconds. The cap keeps the value from overflowing a Duration.
+    constexpr std::uint64_t longestSilence = 1'000'000'000;
     auto& state = status.state;
     const bool up = infoValue(info, "master_link_status") == "up";
     state.role = infoValue(info, "master_sync_in_progress") == "1" ? Role::Joining : Role::Backup;
@@ -101,7 +102,8 @@ bool hasFlag(const RespValue& instance, std::string_view flag)
     return hasFlag(instance.valueOf("flags"), flag);
 }
 
-/// "0-5460 7000 [7001->-id]". A slot in brackets is being moved, and is also named without them.
+/// Counts the slots in a list such as "0-5460 7000 [7001->-id]". A slot in brackets is being
+/// migrated. It is skipped, because its owner also lists it without brackets.
 std::uint32_t slotsIn(std::string_view ranges)
 {
     std::uint64_t count = 0;
@@ -117,7 +119,8 @@ std::uint32_t slotsIn(std::string_view ranges)
     return static_cast<std::uint32_t>(std::min(count, clusterSlots));
 }
 
-/// "id ip:port@bus,hostname flags primary ping pong epoch link slots…"
+/// Reads one line of CLUSTER NODES, which has the format "id ip:port@bus,hostname flags primary
+/// ping pong epoch link slots…".
 void readClusterNode(ParsedStatus& status, std::string_view line, const MemberResolver& resolve)
 {
     std::array<std::string_view, 8> parts;
@@ -153,14 +156,16 @@ std::optional<Failover> failoverIn(const RespValue& primary)
                                 : Failover::Promoting;
 }
 
-/// Whether `other` has every byte of the stream that `own` has, or will get it from them.
+/// Returns true if `own` has not diverged from `other`: both have the same replication history,
+/// `own` has no data, or the history of `other` branched off at or after the offset of `own`.
 bool staysWith(const State& own, const State& other)
 {
     return own.history == other.history || own.offset == 0
         || (own.history == other.formerHistory && own.offset <= other.branchedAt);
 }
 
-/// The shards of Redis Cluster have nothing in common, not even their epochs.
+/// Returns true if both states belong to the same shard, which is always so outside Redis Cluster.
+/// States of different shards cannot be compared, not even their epochs.
 bool isOfShard(const State& own, const State& other)
 {
     return (!own.cluster && !other.cluster) || own.history == other.history
@@ -199,8 +204,9 @@ ParsedStatus serverStatus(std::string_view info, NodeId self, const MemberResolv
         }
     }
     status.ready = infoValue(info, "loading") != "1";
-    // A snapshot resets the count. A replica also counts what its primary ships, and gets a new
-    // history when it is promoted.
+    // Counts are comparable only within a series. A snapshot resets the count, so the snapshot
+    // fields are part of the series. So is the history, which changes at a promotion: a replica's
+    // count also includes the writes that it replicated.
     if (status.ready) {
         status.changes = {countIn(infoValue(info, "rdb_changes_since_last_save")), state.history};
         for (const auto* name : {"rdb_saves", "rdb_last_save_time", "rdb_bgsave_in_progress"}) {
@@ -232,7 +238,8 @@ void addCluster(ParsedStatus& status, const RespValue& info, const RespValue& no
     } else if (state.cluster == ClusterHealth::Ok
                && countIn(valueOf("cluster_slots_ok")) + countIn(valueOf("cluster_slots_pfail"))
                    < clusterSlots) {
-        state.alarms.emplace_back("slots are not served"); // cluster-require-full-coverage no
+        // This case occurs with the setting `cluster-require-full-coverage no`.
+        state.alarms.emplace_back("slots are not served");
     }
     auto lines = nodes.kind == RespValue::Kind::Text ? std::string_view(nodes.text) : "";
     while (!lines.empty()) {
@@ -270,7 +277,8 @@ ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> an
     if (answers.size() != 4) {
         return status;
     }
-    // During a failover, clients are told of the new primary before the group has its address.
+    // Take the primary from the address that clients are given. During a failover, that address
+    // changes before the address in the group's own record.
     const auto& watched = answers[0];
     state.primary = meet(status, answers[1][0].text, answers[1][1].text, "", resolve);
     state.group = clipped(watched.valueOf("name"));
@@ -307,8 +315,8 @@ void completeFromPeers(State& state, NodeId self, std::span<const std::optional<
     if (state.role == Role::Monitor) {
         return;
     }
-    const State* source = nullptr; // the primary of its history
-    const State* latest = nullptr; // of the other primaries
+    const State* source = nullptr; // the primary with the same replication history
+    const State* latest = nullptr; // the other primary with the highest epoch
     for (std::uint32_t i = 0; i < newest.size(); ++i) {
         if (!newest[i] || !isOfShard(state, *newest[i])) {
             continue;

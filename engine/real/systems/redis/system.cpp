@@ -85,7 +85,8 @@ public:
         return describe::toValue(own);
     }
 
-    /// As Sentinel's clients do: ask one after the other, and check the role of the one it names.
+    /// Finds the primary as Sentinel's clients do: takes the Sentinels in order, and returns the
+    /// first named server that itself reports being a primary.
     [[nodiscard]] NodeId entryPoint(std::span<const describe::Value> newest) const override
     {
         for (const auto& state : newest) {

@@ -11,7 +11,7 @@ namespace lightcone::real::systems::redis {
 
 namespace {
 
-/// Its key, and its value unless it deletes.
+/// Returns the entry's key and the value that it writes; the value is nullopt for a delete.
 std::pair<std::string, std::optional<std::string>> effectOf(const Entry& entry)
 {
     if (const auto* put = std::get_if<kv::Put>(&entry)) {
@@ -102,8 +102,9 @@ void WriteTracker::acknowledge(EventId id, const trace::Event& event, Write& wri
     }
 }
 
-/// A loss shows when the new primary lacks the newest acknowledged write of a key, and has none
-/// that could have replaced it. A write of another client could have.
+/// Checks whether a read at the new primary proves a lost write. It does if it misses the key's
+/// latest acknowledged write, and no other write that could have overwritten that write explains
+/// the result. Once an outside client has written, a read proves nothing.
 void WriteTracker::checkRead(EventId id, const trace::Event& event, const std::string& key,
                              const kv::Result& result)
 {
@@ -181,7 +182,8 @@ void WriteTracker::onDeliver(const trace::Event& event, const Message& message)
     }
 }
 
-/// The stream does not say which of several equal writes it carries, so it counts for all.
+/// Records that the receiver now has the replicated write. The stream does not reveal which of
+/// several identical writes it carries, so the entry counts for all that the sender has.
 void WriteTracker::addHolder(const Entry& entry, NodeId sender, NodeId receiver)
 {
     const auto equal = m_equal.find(effectOf(entry));
@@ -192,7 +194,7 @@ void WriteTracker::addHolder(const Entry& entry, NodeId sender, NodeId receiver)
         const auto index = equal->second[left - 1];
         auto& write = m_writes[index];
         if (write.acknowledged && write.holders[receiver.value] && write.holders[sender.value]) {
-            break; // The older ones were counted with it.
+            break; // The older identical writes were marked together with this one.
         }
         if (write.holders[sender.value]) {
             write.holders.set(receiver.value);

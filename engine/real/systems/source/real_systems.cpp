@@ -11,7 +11,8 @@ namespace lightcone::real::systems {
 
 namespace {
 
-/// The whole numbers for which the end of their range gives another number of members.
+/// Returns the names of the settings that count members, such as `sentinels`. These are the integer
+/// settings whose maximum gives a different number of members than their default.
 std::vector<std::string> countsOf(const System& system)
 {
     const auto defaults = node::Parameters(system.card()).value();

@@ -8,7 +8,7 @@
 namespace lightcone::real::systems {
 namespace {
 
-/// How often the run's thread publishes, and the session's thread looks.
+/// How often the run's thread publishes its report, and how often the session's thread fetches it.
 constexpr std::chrono::milliseconds systemMoment{40};
 
 } // namespace
@@ -112,7 +112,7 @@ void SystemSource::start(session::Playback& playback)
     }
 }
 
-/// A real system does not wait for a hand, so the head follows it then.
+/// A real system cannot be stepped manually, so manual mode makes the head follow the live run.
 void SystemSource::halt(const session::Playback&, HaltReason why)
 {
     m_follows = why == HaltReason::Manual;
@@ -123,11 +123,13 @@ Duration SystemSource::advance(session::Playback& playback)
     fetchPublished();
     Duration rest = systemMoment;
     if (m_follows) {
-        // Each view is drawn, which takes processor time from a cluster under load.
+        // Update less often when many events arrive, because drawing each view takes CPU time from
+        // the loaded cluster.
         constexpr std::uint64_t manyEvents = 200;
         rest = m_known.last.value > m_head.value + manyEvents ? 5 * systemMoment : systemMoment;
         moveHeadTo(m_known.last);
-        // Time passes without events too, or a request that hangs would never be told.
+        // Advance the time even without events. Otherwise a hanging request would never be
+        // reported.
         if (const auto now = m_run.loop().now() - systemMoment;
             !m_known.report->over && now - m_now > 10 * systemMoment) {
             m_now = now;
@@ -144,7 +146,8 @@ Duration SystemSource::advance(session::Playback& playback)
     return m_known.report->over && !playback.running() ? session::untilWoken : rest;
 }
 
-/// Moves the head towards a step, a time or a breakpoint. Returns how long no event is due.
+/// Moves the head towards the playback's goal: a step, a time or a breakpoint. Returns how long the
+/// caller may sleep.
 Duration SystemSource::advancePlayback(session::Playback& playback)
 {
     constexpr int eventsAtOnce = 32;
@@ -172,7 +175,8 @@ Duration SystemSource::advancePlayback(session::Playback& playback)
     return {};
 }
 
-/// The act meets the cluster as it is now, so the head goes there.
+/// Performs a user's action. The action applies to the live cluster, so the head moves to the
+/// latest event once the action has succeeded.
 void SystemSource::act(const session::UserAct& act, session::Playback&)
 {
     if (m_known.report->over) {

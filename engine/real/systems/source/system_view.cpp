@@ -10,8 +10,8 @@
 namespace lightcone::real::systems {
 namespace {
 
-/// What is not recorded up to the head is as the system's checker says, but a breach ahead is not
-/// shown yet.
+/// Returns the checks as of `head`. A check without a recorded verdict takes the live checker's
+/// verdict, unless that verdict is a violation or refers to an event after `head`.
 std::vector<analysis::checkers::Check>
 checksUpTo(EventId head, const analysis::checkers::RecordedChecks& recorded,
            const RunReport& report)
@@ -65,7 +65,7 @@ struct SystemView final : session::SourceView
         if (!report->began) {
             return "the cluster is not ready yet";
         }
-        bool known = true; // not if a role or a query selects the node
+        bool known = true; // becomes false if a role or a query selects the node
         const auto why = support::hosting::whyInvalidInNodeState(
             *actionOf(*act, *real), [this](NodeId node) { return trace->about().nameOf(node); },
             [&](NodeId node) {
@@ -75,7 +75,8 @@ struct SystemView final : session::SourceView
         return known ? why : std::nullopt;
     }
 
-    /// The scenario that was opened or, after acts by hand, one with all acts at their times.
+    /// Returns the scenario that was opened. After manual actions, returns a generated scenario
+    /// that has all actions at their times instead.
     [[nodiscard]] Result<std::string> scenario() const override
     {
         auto opened = real->bound->scenario;
@@ -148,7 +149,7 @@ std::vector<analysis::checkers::Check> SystemSource::checks() const
     return checksUpTo(m_head, m_checks, *m_known.report);
 }
 
-/// snapshot: with what the playback says.
+/// Returns the status to display. `snapshot` must already contain the playback's status.
 session::Status SystemSource::status(const session::Snapshot& snapshot) const
 {
     using Kind = session::Status::Kind;

@@ -12,10 +12,11 @@ namespace lightcone::real::systems {
 
 namespace {
 
-/// A member can have several, but a server must not fill our memory with them.
+/// A member can have several identities. The limit keeps a server from exhausting our memory.
 constexpr std::size_t maxIdentities = 16 * Discovery::maxMembers;
 
-/// The first ones, then those of the plan, then none: Sentinels often have no password.
+/// Returns the logins to try in order: `tries`, then the plan's credentials, and finally no login,
+/// because Sentinels often have no password.
 std::vector<Credentials> credentialsToTry(std::vector<Credentials> tries, const WatchPlan& plan)
 {
     const auto& user = plan.credentials.user;
@@ -48,7 +49,8 @@ std::vector<Credentials> loginsOf(Credentials own, const Credentials& usual,
     return {own};
 }
 
-/// A name from another machine as a word of queries; empty if it begins with no letter.
+/// Converts a name that a remote server reported into an identifier that queries can use. Returns
+/// "" if the name does not start with a letter.
 std::string wordOfName(std::string_view name)
 {
     constexpr std::size_t longest = 40;
@@ -204,7 +206,8 @@ void Discovery::onResponse(PolledAddress& line, MemberStatus status, Instant ask
     }
 }
 
-/// One process may be known by several addresses, such as localhost and 127.0.0.1.
+/// Finds or adds the member that reported this status. It also matches by process instance, because
+/// one process may have several addresses, such as localhost and 127.0.0.1.
 Discovery::TrackedMember* Discovery::identify(const MemberStatus& status)
 {
     if (auto* known = findByIdentity(status.self.identity)) {
@@ -220,7 +223,8 @@ Discovery::TrackedMember* Discovery::identify(const MemberStatus& status)
     return &*same;
 }
 
-/// A member has one line: one that works, and rather a given one. Returns whether it is this one.
+/// Makes `line` the address at which the member is polled, and returns true, unless the member has
+/// a better one. A working address is preferred, and then an address that the user gave.
 bool Discovery::assign(PolledAddress& line, TrackedMember& member)
 {
     auto* other = polledAddressOf(member);
@@ -260,7 +264,8 @@ void Discovery::onFailure(PolledAddress& line, const std::string& why)
     }
 }
 
-/// Its address is never dialled. If the user has given it, its own answers count instead.
+/// Takes a member's state from another member's report, without ever dialling the member. The
+/// report is ignored if the member is polled directly because the user gave its address.
 void Discovery::takeReport(const ReportedMember& other, const TrackedMember& reporter)
 {
     auto* known = findByIdentity(other.identity);
@@ -278,7 +283,8 @@ void Discovery::takeReport(const ReportedMember& other, const TrackedMember& rep
     emitResult(PollResult::Kind::Responded, *known, {}, reporter.member.name);
 }
 
-/// That a member is silent says nothing of those for which it speaks. Their states only get older.
+/// Marks the states that a failed reporter has supplied as overdue. Those members do not become
+/// unreachable, because the reporter's failure says nothing about them.
 void Discovery::ageReportsOf(const TrackedMember& reporter) const
 {
     for (const auto& known : m_known) {
@@ -299,8 +305,8 @@ void Discovery::expireUnreported()
     }
 }
 
-/// A member that is new gets a line first. It becomes known with the answer or the failure, because
-/// it may turn out to be an old one.
+/// Starts polling a member that another member has named. The member is added only once its address
+/// has responded or failed, because it may turn out to be a known member.
 void Discovery::discoverMember(const ReportedMember& other, const PolledAddress& from)
 {
     auto* known = findByIdentity(other.identity);
@@ -324,9 +330,9 @@ void Discovery::discoverMember(const ReportedMember& other, const PolledAddress&
             return;
         }
         if (own != nullptr) {
-            close(*own); // it has moved
+            close(*own); // the member has a new address
         }
-        // A wrong password stands in the member's log, so the likeliest comes first.
+        // Try the most likely login first, because each wrong password appears in the member's log.
         std::vector<Credentials> first{from.poller->credentials()};
         if (other.role != from.known->firstReport.role && !m_plan.credentials.password.empty()) {
             first.insert(first.begin(), m_plan.credentials);
@@ -356,7 +362,8 @@ Discovery::TrackedMember* Discovery::add(const ReportedMember& as)
     return &known;
 }
 
-/// Members that call themselves the same are told apart by their hosts, or else their ports.
+/// Returns the member's name. If several members report the same name, appends the host, the port
+/// or both to distinguish them.
 std::string Discovery::distinctName(const TrackedMember& member) const
 {
     constexpr std::size_t longestStem = 20;
@@ -409,7 +416,8 @@ std::vector<node::Member> Discovery::numberMembers()
     for (auto& known : m_known) {
         assignId(known);
         members.push_back(known.member);
-        known.state = {}; // it names no members, because they had no numbers
+        // Discard the state: it was polled before members had ids, so it cannot refer to them.
+        known.state = {};
     }
     return members;
 }
@@ -438,7 +446,7 @@ void Discovery::setUnreachable(TrackedMember& member, const std::string& why)
     }
 }
 
-/// By the members that answer.
+/// Returns the members that the responding members named in their last responses.
 std::set<const Discovery::TrackedMember*> Discovery::referencedMembers() const
 {
     std::set<const TrackedMember*> all;
@@ -450,7 +458,8 @@ std::set<const Discovery::TrackedMember*> Discovery::referencedMembers() const
     return all;
 }
 
-/// The address of a member that has left may soon be somebody else's, who must get no password.
+/// Marks a member as having left if it does not respond and no member names it. Stops polling its
+/// discovered address, which may soon belong to another server that must not get the password.
 void Discovery::findLeavers()
 {
     const auto spokenOf = referencedMembers();

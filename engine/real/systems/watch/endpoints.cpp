@@ -31,7 +31,7 @@ Result<void> undoPercentEscapes(std::string_view text, std::string& plain)
     return {};
 }
 
-/// Removes the text up to the first separator, and that one.
+/// Removes the text up to and including the first separator, and returns the part before it.
 std::string_view takeUpTo(std::string_view& text, char separator)
 {
     const auto part = text.substr(0, text.find(separator));
@@ -39,7 +39,7 @@ std::string_view takeUpTo(std::string_view& text, char separator)
     return part;
 }
 
-/// Reads one address, as etcdctl and redis-cli take it, or the URL of a page.
+/// Parses one address in the format of etcdctl or redis-cli, or the URL of a stats page.
 class EndpointReader
 {
 public:
@@ -99,7 +99,8 @@ private:
         return {};
     }
 
-    /// One word alone is a user in a URL, and a password for redis-cli.
+    /// Parses and removes the credentials before the "@". Without a colon, they are a user name in
+    /// the URL of a page, but a password in redis-cli's format.
     Result<void> takeCredentials(std::string_view& text)
     {
         const auto at = text.rfind('@');
@@ -123,14 +124,15 @@ private:
         return done ? undoPercentEscapes(password, into.password) : done;
     }
 
-    /// Leaves the host. A page keeps its query and its escapes.
+    /// Removes the path and query from `text`, which leaves the host and port. For a page, stores
+    /// them as the resource without decoding their escapes.
     Result<void> takeResource(std::string_view& text)
     {
         const auto end = std::min(text.find_first_of("/?"), text.size());
         auto rest = text.substr(end + (text.substr(end).starts_with('/') ? 1 : 0));
         text = text.substr(0, end);
         if (!m_conventions.hasResource) {
-            // The number of a database may follow. All of them have the same status.
+            // A database number may follow. It is ignored, because all databases share one status.
             const bool isNumber = rest.find_first_not_of("0123456789") == std::string_view::npos;
             return isNumber ? Result<void>() : noAddress();
         }
@@ -141,7 +143,7 @@ private:
         return {};
     }
 
-    /// A path has a port only if one is given.
+    /// Parses a network address or a socket path. A path gets no default port.
     [[nodiscard]] Result<Address> addressIn(std::string_view text) const
     {
         if (text.starts_with('/') && m_conventions.hasSockets) {

@@ -7,13 +7,15 @@ namespace lightcone::real::systems {
 
 std::string withoutSecrets(std::string text, const std::vector<Credentials>& all)
 {
-    constexpr std::size_t telling = 6; // so many letters of a password are no accident
+    // A match of this many leading characters is treated as the password, even if the rest differs.
+    constexpr std::size_t telling = 6;
     constexpr std::string_view instead = "[secret]";
     std::vector<std::string> secrets;
     for (const auto& each : all) {
         secrets.push_back(each.password);
         if (const auto colon = each.user.find(':'); colon != std::string::npos) {
-            secrets.push_back(each.user.substr(colon + 1)); // written as for etcdctl
+            // The user may be given as "user:password", as for etcdctl.
+            secrets.push_back(each.user.substr(colon + 1));
         }
     }
     for (const auto& secret : secrets) {
@@ -49,7 +51,8 @@ void Poller::pollNow()
     m_next.set({}, [this] { tick(); });
 }
 
-/// All members are asked at the same instants, so that their numbers can be compared.
+/// Polls the member and schedules the next tick. Ticks are aligned to multiples of the interval, so
+/// that all members are polled at the same instants and their values can be compared.
 void Poller::tick()
 {
     const auto untilNext = m_interval - m_loop.now().time_since_epoch() % m_interval;
@@ -88,14 +91,15 @@ void Poller::handleResult(Result<MemberStatus> status, Instant asked)
     } else if (!credentials().password.empty() && m_errors.find(why) == std::string::npos) {
         m_errors += "; " + why;
     }
-    // A member that has answered without a login may want one now.
+    // If the member has responded without a login before, it may require one now, so try all again.
     m_hasAnswered = m_hasAnswered && credentials() != Credentials{};
     if (!m_hasAnswered) {
         m_try = (m_try + 1) % m_tries.size();
         m_waits = m_try != 0;
     }
     if (m_waits) {
-        m_retry.set({}, [this] { poll(); }); // not inside the probe that it replaces
+        // Defer the retry, because poll() replaces the probe whose callback is running now.
+        m_retry.set({}, [this] { poll(); });
     } else {
         m_handlers.failed(m_errors);
     }

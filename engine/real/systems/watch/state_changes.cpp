@@ -8,7 +8,7 @@ namespace lightcone::real::systems {
 
 namespace {
 
-/// "NOSPACE, CORRUPT"; "none" if there is nothing to tell.
+/// Formats a value for a note, such as "NOSPACE, CORRUPT". Returns "none" for an empty value.
 std::string changedValueText(const describe::Value& value, const describe::NodeNames& names)
 {
     using describe::ShapeKind;
@@ -53,7 +53,7 @@ std::vector<std::string> describeStateChanges(const trace::RunInfo& about,
     for (std::size_t i = 0; i < fields.size(); ++i) {
         const auto& value = after.children()[i];
         const auto facet = fields[i].facet;
-        // A badge that counts or measures would be news at every poll.
+        // Skip badges that are numbers or durations, because they would cause a note at every poll.
         const bool isBadge =
             facet == Facet::Badge && !value.isNumber() && value.kind() != ShapeKind::Duration;
         if (!isBadge && facet != Facet::Role && facet != Facet::Epoch

@@ -22,7 +22,7 @@ using session::readOnlyReason;
 constexpr session::Abilities watchAbilities{
     .changePace = false, .fork = false, .simulate = false, .writeScenario = false, .repeat = false};
 
-/// Serves the probes while the session's thread sleeps.
+/// Runs the probes' I/O whenever the session's thread would otherwise sleep.
 struct WatchLoop final : session::EventLoop
 {
     IoLoop loop;
@@ -34,7 +34,8 @@ struct WatchLoop final : session::EventLoop
     }
 };
 
-/// Without messages, nothing can be asked or judged, and neither logs nor data are known.
+/// Describes the run of a watched system. A watch only polls the status, so the card has no
+/// requests or invariants, and the fields for logs and stored data are hidden.
 trace::RunInfo aboutWatched(const System& system, std::vector<node::Member> members)
 {
     trace::RunInfo about;
@@ -66,7 +67,7 @@ trace::RunInfo aboutWatched(const System& system, std::vector<node::Member> memb
     return about;
 }
 
-/// The branch of a cluster that is only polled. The polls go on, whatever the user looks at.
+/// The source for a watched cluster. Polling continues whichever part of the run the user views.
 class WatchSource final : public session::WatchingSource
 {
 public:
@@ -97,7 +98,8 @@ public:
             noteSymptoms();
         }
         const bool shortened = m_record.doBackgroundWork(userActivity());
-        // The answers of one round share a view, because each view is written to the disk first.
+        // Delay the view briefly, so that it covers all responses of one round of polls. Each view
+        // costs a write to disk.
         if (run().last() != m_viewed && userActivity() != session::UserActivity::Away) {
             m_nextView = std::min(m_nextView, realTime() + m_interval / 10);
         }
@@ -140,7 +142,7 @@ private:
         const auto place = sighting.member.id.value - 1;
         m_newest.resize(std::max<std::size_t>(m_newest.size(), place + 1));
         auto& newest = m_newest[place];
-        constexpr Duration step = std::chrono::milliseconds(100); // of an age
+        constexpr Duration step = std::chrono::milliseconds(100); // ages are rounded down to this
         PollSample poll{sighting.at, sighting.member};
         switch (sighting.kind) {
         case PollResult::Kind::Responded: {
@@ -185,7 +187,8 @@ private:
         }
     }
 
-    /// No lane stands for a given address whose member is not known.
+    /// Records a note when a given address without a known member fails or recovers. Such an
+    /// address has no lane that could show its state.
     void noteAddresses()
     {
         m_nextAddresses = realTime() + m_interval;
@@ -210,16 +213,18 @@ private:
     std::unique_ptr<Discovery> m_discovery;
     Duration m_interval;
     session::PolledPlayback m_record;
-    std::vector<describe::Value> m_newest; ///< by id, without their ages
+    std::vector<describe::Value> m_newest; ///< each member's latest state, without `age`
     trace::SymptomLog m_symptoms;
     std::set<std::string> m_silentAddresses;
-    Instant m_nextAddresses = realTime() + 3 * m_interval; ///< the members may name them until then
+    /// When noteAddresses() runs next. The first call is delayed, so that responding members have
+    /// time to identify the given addresses.
+    Instant m_nextAddresses = realTime() + 3 * m_interval;
 
     EventId m_viewed{}; ///< the newest event at the last view
     Instant m_nextView{};
 };
 
-/// Waits for the first answer, and a little longer for the members that it names.
+/// Waits for the first response, and then up to 700 ms for the remaining members.
 Result<void> awaitMembers(IoLoop& loop, const Discovery& discovery, const Progress& progress)
 {
     constexpr Duration slice = std::chrono::milliseconds(20);

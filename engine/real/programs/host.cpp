@@ -12,10 +12,10 @@ namespace {
 
 constexpr std::size_t maxUnread = std::size_t{256} << 20;
 
-/// How much of a person's thinking the timeline shows between two events.
+/// The maximum time that the timeline advances between two events while the run waits for the user.
 constexpr Duration longestGap = std::chrono::milliseconds(100);
 
-/// How much of it a repetition allows for the programs' timers.
+/// The maximum part of such a wait that a replay reproduces, so that the programs' timers can fire.
 constexpr Duration longestSilence = std::chrono::seconds(10);
 
 std::string howItEnded(const support::process::Process::ExitStatus& ending,
@@ -105,7 +105,7 @@ void ProgramHost::wait(Duration maximum) const
     support::process::Process::wait(processes, maximum);
 }
 
-/// The next thing that the node's program has done.
+/// Returns the next output, failure or exit of the node's program, if there is one.
 std::optional<RunInput> ProgramHost::nextInputFrom(NodeId node) const
 {
     using Is = RunInput::Kind;
@@ -163,7 +163,7 @@ bool ProgramHost::runOnce(Duration maximum, const StopCondition& enough)
         }
     }
     readClock();
-    // Answers that are there come before time-outs.
+    // Deliver the due messages before firing timeouts, so that an available response is in time.
     return plays
         && (endsAtArrival() || (m_programRun.due() <= m_played && ends({RunInput::Kind::Alarm}))
             || endsAtArrival());

@@ -7,10 +7,12 @@ namespace lightcone::real::programs {
 
 namespace {
 
-constexpr Duration extraTime = std::chrono::seconds(2); ///< before a line counts as left out
+/// How long after its original time a line may appear before it counts as omitted.
+constexpr Duration extraTime = std::chrono::seconds(2);
 constexpr std::size_t maxRemarks = 20;
 constexpr std::size_t maxKeptNotes = 20;
-constexpr std::size_t maxUnmatched = std::size_t{64} << 20; ///< bytes of one program
+/// The maximum bytes of one program's output that may wait to be matched.
+constexpr std::size_t maxUnmatched = std::size_t{64} << 20;
 
 Message messageOrEmpty(const std::string& line)
 {
@@ -23,7 +25,8 @@ std::string bodyText(const Message& message)
     return truncatedText(jsonText(message.body), 200);
 }
 
-/// Whether one message stands in the place of the other, whatever its content.
+/// Returns true if the messages are counterparts, even if their contents differ. They must have the
+/// same receiver, and either reply to the same request or have the same type.
 bool corresponds(const Message& one, const Message& other)
 {
     const auto question = one.number("in_reply_to");
@@ -87,7 +90,8 @@ void InputReplay::recordDifference(NodeId node, EventId event, const std::string
     }
 }
 
-/// Looks for a line of the first run among the new ones. Returns false if it may still come.
+/// Matches a line of the original run against the new output. Returns false if the line is missing
+/// but may still arrive.
 bool InputReplay::compare(const RunInput& input)
 {
     auto& output = outputOf(input.node);
@@ -139,7 +143,8 @@ Result<bool> InputReplay::advance(Duration slice)
         }
         const auto& input = (*m_tape)[m_next];
         if (input.kind == RunInput::Kind::Line && !compare(input)) {
-            // The line of a paused node was written just before the pause.
+            // A node that is paused now wrote this line just before its pause. Resume it briefly,
+            // so that it can write the line again.
             const auto* paused = cluster.lifeOf(input.node) == trace::Life::Paused
                 ? cluster.processOf(input.node)
                 : nullptr;
@@ -173,8 +178,9 @@ Result<bool> InputReplay::advance(Duration slice)
     return true;
 }
 
-/// A node that answers nothing may still be working on old messages. Its notes and states would
-/// then be taken for new ones.
+/// Returns true while a node has written fewer notes than in the original run, for at most
+/// `extraTime`. A node that sends no responses may still be processing replayed messages. Without
+/// this wait, its late notes and states would be recorded as new ones.
 bool InputReplay::awaitsNotes()
 {
     if (!m_notesUntil) {
@@ -187,13 +193,14 @@ bool InputReplay::awaitsNotes()
            });
 }
 
-/// Notes the differences, and passes on what the programs have written beyond the first run.
+/// Records the differences, and submits the output that the original run did not have.
 void InputReplay::finish()
 {
     const auto& cluster = m_host->programRun().cluster();
     std::vector<RunInput> news;
-    // Threads may swap lines. But after a real difference, old lines belong to a past that never
-    // was.
+    // An overtaken line may just have been reordered by the program's threads, so it is normally
+    // submitted. If the replay has really diverged, the line belongs to another history and is
+    // dropped.
     const bool same = m_differences == 0;
     for (const auto node : cluster.nodes()) {
         const auto* process = cluster.processOf(node);

@@ -76,7 +76,7 @@ Result<std::uint32_t> readFirstNode(const std::string& text)
     return text == "n0" ? 0U : 1U;
 }
 
-/// "partition,kill"; "none" takes back those before it.
+/// Parses a list such as "partition,kill". The word "none" cancels the faults listed before it.
 Result<std::set<NemesisFault>> readNemesis(const std::string& text)
 {
     const std::map<std::string, NemesisFault> known{{"partition", NemesisFault::Partition},
@@ -129,7 +129,7 @@ Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
     return std::vector{std::string(nameOf(*strongest))};
 }
 
-/// "10", or "2n" for two clients for each node.
+/// Parses the number of clients: "10" in total, or "2n" for two per node.
 Result<void> readConcurrency(ProgramSettings& settings, const std::string& text)
 {
     constexpr std::uint32_t maximum = 2000;
@@ -198,7 +198,7 @@ std::map<std::string, SettingReader> readersOf(ProgramSettings& settings,
     };
 }
 
-/// Adds the settings of the line's challenge, unless the line has its own.
+/// Adds the settings of the cluster line's challenge, except for those that the line sets itself.
 std::vector<scenario::parser::Setting> withChallenge(std::vector<scenario::parser::Setting> given)
 {
     const auto named = std::ranges::find(given, "challenge", &scenario::parser::Setting::key);

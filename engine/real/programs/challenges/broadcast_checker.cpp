@@ -9,8 +9,9 @@ namespace lightcone::real::programs {
 
 namespace {
 
-/// Values are to be passed on to all nodes, and a read returns the node's own. So a node that hears
-/// no other returns what it returns in its last read, which follows at once.
+/// Checks that each node keeps its own copy of the broadcast values. Each node is read once while
+/// it is isolated from the others, just before the final reads. The isolated read must return every
+/// value that the node's final read returns.
 class BroadcastChecker final : public TargetChecker
 {
 public:

@@ -7,15 +7,15 @@ namespace lightcone::real::programs {
 
 namespace {
 
-/// What a challenge's command gives to Maelstrom. The defaults are Maelstrom's.
+/// The arguments of a challenge's Maelstrom command. The defaults are Maelstrom's.
 struct ChallengeCommand
 {
     const char* workload = nullptr;
     int nodes = 1;
     int seconds = 20;
-    int rate = 0; ///< 0: not given
+    int rate = 0; ///< 0 if the command has no rate
     int latency = 0; ///< in milliseconds
-    int clients = 1; ///< for each node
+    int clients = 1; ///< per node
     const char* model = nullptr;
     bool available = false;
     bool partitions = false;
@@ -76,7 +76,7 @@ std::vector<ChallengeTarget> broadcastTargets(std::int64_t messages, std::int64_
             ownCopyTarget()};
 }
 
-/// Recordings know a target by its place, so a new one goes last.
+/// Returns all challenges. Recordings identify a target by its index, so add new targets last.
 std::vector<Challenge> allChallenges()
 {
     using Of = ChallengeTarget::Kind;

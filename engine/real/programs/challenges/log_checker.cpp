@@ -13,7 +13,7 @@ namespace json = boost::json;
 
 namespace {
 
-/// The whole numbers in the member "offsets".
+/// Returns the integer entries of the body's "offsets" object.
 KafkaOffsets offsetsIn(const json::object& body)
 {
     KafkaOffsets offsets;
@@ -27,15 +27,17 @@ KafkaOffsets offsetsIn(const json::object& body)
     return offsets;
 }
 
-/// A node may list the committed offset or the one after it, at which a client goes on.
+/// Returns true if a listed offset is too high. A node may list either the committed offset or the
+/// next offset, at which a client would resume.
 bool isBeyondCommit(std::int64_t listed, std::int64_t committed)
 {
     return listed > committed && listed - 1 > committed;
 }
 
-/// The text leaves open whether commits can go back, whom they belong to, and when other nodes
-/// learn of them. So each node gets the highest offsets of some logs from one client, which then
-/// asks for them until they are listed.
+/// Checks the extra targets of the Kafka challenges. The challenge text does not say whether
+/// commits can move backwards, whether they are per client, or when other nodes see them. So at
+/// each node, one client commits the highest offsets of a few logs, and then lists the committed
+/// offsets until they appear.
 class LogChecker final : public TargetChecker
 {
 public:
@@ -93,8 +95,8 @@ private:
     {
         KafkaOffsets offsets;
         bool committed = false;
-        std::set<std::string> listed{}; ///< the keys whose offset any list has shown
-        analysis::checkers::Verdict failure{}; ///< of the newest attempt
+        std::set<std::string> listed{}; ///< the keys whose committed offset a response has listed
+        analysis::checkers::Verdict failure{}; ///< why the latest attempt failed
     };
 
     void pollEnded(const WorkloadOperation& poll)
@@ -104,7 +106,7 @@ private:
         }
         for (const auto& [key, offset, parts] : polledEntriesOf(poll.responseBody)) {
             if (parts.size() != 2) {
-                continue; // the workload's judge reports it
+                continue; // the workload's checker reports the malformed entry
             }
             raiseOffset(m_polled, key, offset);
             raiseOffset(m_polledAt[poll.node], key, offset);
@@ -115,7 +117,8 @@ private:
         }
     }
 
-    /// A commit follows its poll at once, so every polled offset may be a committed one.
+    /// Checks that no listed offset exceeds what clients have committed. A client commits right
+    /// after its poll, so every polled offset counts as possibly committed.
     void listEnded(const WorkloadOperation& list)
     {
         for (const auto& [key, listed] : offsetsIn(list.responseBody)) {
@@ -132,7 +135,7 @@ private:
         }
     }
 
-    /// The longest logs that the node has served to their end.
+    /// Returns the last offsets of the longest logs that the node has returned up to their end.
     [[nodiscard]] KafkaOffsets offsetsToCommit(NodeId node) const
     {
         constexpr std::size_t maxKeys = 3;
@@ -162,7 +165,8 @@ private:
         };
         const auto name = nameOf(operation.node);
         if (operation.ending != analysis::history::OperationStatus::Ok) {
-            probe.committed = false; // another client may take over
+            // Commit again, because the next probe may come from a different client.
+            probe.committed = false;
             fails(fmt::format("{} did not answer {} with success after all faults had ended", name,
                               std::string_view(operation.requestBody.at("type").as_string())));
             return;
@@ -199,7 +203,8 @@ private:
             analysis::checkers::Verdict::holds(examined, "no message was polled"));
     }
 
-    /// The last polls ask each node for all logs from their start.
+    /// Checks that each node has returned a message that was sent to each other node. The final
+    /// polls ask every node for all logs from the start, so each node had the chance to do so.
     [[nodiscard]] analysis::checkers::Verdict replicationVerdict() const
     {
         std::uint64_t examined = 0;
@@ -221,13 +226,16 @@ private:
                                                   "no node was polled for another's messages");
     }
 
-    std::map<std::pair<std::string, std::string>, NodeId> m_receivers; ///< by key and message
+    /// The node to which each message was sent, by key and message.
+    std::map<std::pair<std::string, std::string>, NodeId> m_receivers;
     std::set<NodeId> m_sentTo;
     std::map<NodeId, EventId> m_lastPolls;
-    std::set<std::pair<NodeId, NodeId>> m_replicated; ///< sent to the first, polled at the second
-    KafkaOffsets m_polled; ///< the highest
+    /// Contains (a, b) if a poll at b returned a message that was sent to a.
+    std::set<std::pair<NodeId, NodeId>> m_replicated;
+    KafkaOffsets m_polled; ///< the highest polled offset of each key
     std::map<NodeId, KafkaOffsets> m_polledAt;
-    KafkaOffsets m_committed; ///< the highest, also without an answer
+    /// The highest offset of each key in any commit request, even one without a response.
+    KafkaOffsets m_committed;
     std::map<NodeId, CommitProbe> m_probes;
     std::optional<analysis::checkers::Verdict> m_beyond;
 };

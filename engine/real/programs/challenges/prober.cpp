@@ -6,7 +6,7 @@ namespace lightcone::real::programs {
 
 namespace {
 
-constexpr std::uint32_t minProbeRounds = 2; ///< one changes something, and one looks
+constexpr std::uint32_t minProbeRounds = 2; ///< one round to write and one to read back
 constexpr Duration probePause = std::chrono::milliseconds(250);
 
 } // namespace

@@ -11,7 +11,8 @@ namespace lightcone::real::programs {
 
 namespace {
 
-/// What a program writes itself, such as a log, must not start it again.
+/// Returns true for source files. Only these are monitored, so that a file that the program writes
+/// itself, such as a log, does not trigger another run.
 bool isSourceFile(const std::filesystem::path& file)
 {
     constexpr std::array endings{".py",  ".js", ".mjs", ".cjs",  ".ts", ".rb",  ".go", ".rs",

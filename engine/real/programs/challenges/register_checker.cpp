@@ -14,7 +14,7 @@ namespace json = boost::json;
 
 namespace {
 
-/// Whether the answer is the request with its reads filled in.
+/// Returns true if the response repeats the request's steps, with only the read values filled in.
 bool hasTheSameSteps(const json::array& asked, const json::value* answered)
 {
     const auto isSame = [](const json::value& request, const json::value& answer) {
@@ -27,9 +27,10 @@ bool hasTheSameSteps(const json::array& asked, const json::value* answered)
         && std::ranges::equal(asked, answered->get_array(), isSame);
 }
 
-/// The weak models allow any old read, and a write that a partition has stopped need not be sent
-/// again. So one read is enough to show that a node keeps writes, or gets another node's. Without
-/// one, the writer gets a new key, and the reader is asked for it until it has the value.
+/// Checks the extra targets of the transaction challenges. The weak consistency models allow any
+/// stale read, and a write that a partition blocked need not be resent. So a single read suffices
+/// to show that a node keeps its writes or receives another node's. If the run has no such read,
+/// probes write a new key at the writer, and read it at the reader until the value appears.
 class RegisterChecker final : public TargetChecker
 {
 public:
@@ -125,18 +126,20 @@ private:
         NodeId node{};
         EventId request{};
         EventId reply{};
-        bool isOver = false; ///< at the reply; after a time-out it may go on
+        /// True if the transaction ended at `reply`. After a timeout it may still be running.
+        bool isOver = false;
     };
     struct Read
     {
         Transaction transaction;
         std::string key;
         std::string value;
-        std::optional<std::string> ownWrite; ///< the last one before it
+        std::optional<std::string> ownWrite; ///< the transaction's last earlier write to the key
     };
     using WriterAndReader = std::pair<NodeId, NodeId>;
 
-    /// Keys by hand can be the largest numbers, so these count around.
+    /// Returns an unused key for the node's probe. The addition is unsigned and may wrap around,
+    /// because a manual request can use the largest integer as a key.
     [[nodiscard]] std::int64_t probeKeyOf(NodeId node) const
     {
         return static_cast<std::int64_t>(static_cast<std::uint64_t>(m_highestKey) + node.value);
@@ -147,7 +150,8 @@ private:
         m_failures.emplace(target, analysis::checkers::Verdict::violated(std::move(how), event));
     }
 
-    /// A read may end before the write that it shows, so they are judged later.
+    /// Stores the transaction's reads for checking later, because a read may complete before the
+    /// write whose value it returns.
     void collectReads(const json::array& steps, const Transaction& transaction)
     {
         std::map<std::string, std::string> written;
@@ -184,7 +188,8 @@ private:
         if (!read.ownWrite) {
             return;
         }
-        // Without isolation, another write can come between the two steps.
+        // Without isolation, another transaction can overwrite the key between the write and the
+        // read.
         const bool mayInterleave = isForeign
             && (writer->node != reader.node || !writer->isOver || writer->reply > reader.request);
         ++m_examined[ChallengeTarget::Kind::OwnWrites];
@@ -195,7 +200,8 @@ private:
         }
     }
 
-    /// Storage: each node shows its own writes to later transactions. Replication: those of others.
+    /// Returns the verdict for Storage or Replication. Storage requires that each node shows its
+    /// own writes to later transactions, and Replication that it shows the other nodes' writes.
     [[nodiscard]] analysis::checkers::Verdict visibilityVerdict(ChallengeTarget::Kind target) const
     {
         const bool ofOthers = target == ChallengeTarget::Kind::Replication;
@@ -224,15 +230,16 @@ private:
                                                   "no write and later read of it were answered");
     }
 
-    std::map<std::pair<std::string, std::string>, Transaction> m_writers; ///< by key and value
-    std::vector<Read> m_reads; ///< that are not judged yet
+    /// The transaction that wrote each pair of key and value.
+    std::map<std::pair<std::string, std::string>, Transaction> m_writers;
+    std::vector<Read> m_reads; ///< the reads that have not been checked yet
     std::set<WriterAndReader> m_seen;
     std::int64_t m_highestKey = 0;
     std::int64_t m_rounds = 0;
-    std::set<NodeId> m_probeWriters; ///< that have acknowledged the write of their new key
-    std::map<WriterAndReader, EventId> m_probeReads; ///< the newest
+    std::set<NodeId> m_probeWriters; ///< the nodes that have acknowledged their probe write
+    std::map<WriterAndReader, EventId> m_probeReads; ///< the latest probe read of each pair
     std::map<ChallengeTarget::Kind, std::uint64_t> m_examined;
-    TargetVerdicts m_failures; ///< the first of each target
+    TargetVerdicts m_failures; ///< the first violation of each target
 };
 
 } // namespace

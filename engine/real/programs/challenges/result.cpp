@@ -13,7 +13,7 @@ namespace lightcone::real::programs {
 
 namespace {
 
-/// How the note of a figure begins, and the target that shows the same.
+/// The prefix of a metric's note, and the target that reports the same metric.
 struct MetricNote
 {
     std::string_view head;
@@ -32,7 +32,7 @@ std::string noteOfChallenge(const Challenge& challenge, bool otherSettings)
                        otherSettings ? ", with other settings" : "");
 }
 
-/// The notes that no node has written, at the instant of the verdict.
+/// Returns the notes that belong to no node and have the same time as the verdict at `last`.
 std::vector<std::string> closingNotes(const trace::Trace& trace, EventId last)
 {
     std::vector<std::string> notes;
@@ -101,7 +101,7 @@ std::vector<TargetOutcome> targetOutcomesOf(const Challenge& challenge, const tr
         outcomes.push_back({target.text});
         outcomes.back().isExtra = target.isExtra();
     }
-    // They are the last events of a run.
+    // The outcomes of the targets are the last events of a run.
     for (auto id = last; id && last.value - id.value < outcomes.size(); --id.value) {
         const auto& event = trace[id];
         const bool checked = event.kind == trace::Kind::Expect;

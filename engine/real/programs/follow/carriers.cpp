@@ -61,7 +61,7 @@ bool isOfChannel(const trace::Event& event, trace::Channel channel)
     return event.detail == static_cast<std::uint8_t>(channel) && event.payload;
 }
 
-/// Fills Carriers, event by event.
+/// Fills a ValueCarriers from the events of a trace, in one pass.
 class CarrierReader
 {
 public:
@@ -90,7 +90,8 @@ public:
         }
     }
 
-    /// A field that always has the same number is a constant, even if that number is a value.
+    /// Marks the fields that always had the same number as constants, even if that number happens
+    /// to equal one of the workload's values.
     void finish()
     {
         constexpr std::uint64_t enough = 5;
@@ -112,7 +113,7 @@ private:
     struct Flight
     {
         std::size_t hop = 0;
-        std::vector<std::size_t> newValues{}; ///< the values that its receiver did not know
+        std::vector<std::size_t> newValues{}; ///< the values that the receiver did not have yet
     };
 
     std::vector<bool>& knownTo(NodeId node)
@@ -209,13 +210,15 @@ private:
     }
 
     ValueCarriers* m_into;
-    std::unordered_map<std::int64_t, std::size_t> m_valueIndices; ///< of the values; never iterated
-    std::vector<std::vector<ValueCarriers::Occurrence>*> m_hits; ///< by place; nullptr: not wanted
+    /// Maps each value to its index. It is never iterated, so its order does not matter.
+    std::unordered_map<std::int64_t, std::size_t> m_valueIndices;
+    /// The occurrences of each value, by value index; nullptr for a value that is not followed.
+    std::vector<std::vector<ValueCarriers::Occurrence>*> m_hits;
     std::map<EventId, std::size_t> m_arrivals;
-    std::map<NodeId, std::vector<bool>> m_known; ///< by place
+    std::map<NodeId, std::vector<bool>> m_known; ///< the values that each node has, by value index
     std::map<std::string, std::uint32_t> m_fields;
     std::vector<FieldUsage> m_uses; ///< by field
-    bool m_varied = false; ///< some field has shown several numbers
+    bool m_varied = false; ///< true once any field has had two different numbers
     std::map<EventId, Flight> m_flights;
 
     // The message that is being read:

@@ -45,20 +45,20 @@ public:
     }
 
     CounterFindings findings;
-    std::vector<ExplainedTree>
-        obscure; ///< collisions that are guessed, or whose second write adds 0
+    /// Less clear collisions: those that are only inferred, or whose second write adds 0.
+    std::vector<ExplainedTree> obscure;
 
 private:
-    using Key = std::pair<NodeId, std::string>; ///< with its service
+    using Key = std::pair<NodeId, std::string>; ///< the service and the key's name
     static constexpr std::size_t maxKept = 1000;
 
     struct Read
     {
         Key key{};
         std::int64_t value = 0;
-        std::int64_t current = 0; ///< what the key held when it was served
-        std::size_t version = 0; ///< how many writes it has seen
-        EventId answer{}; ///< its Send
+        std::int64_t current = 0; ///< the key's latest value when the service handled the read
+        std::size_t version = 0; ///< how many writes to the key the returned value reflects
+        EventId answer{}; ///< the Send of the service's response
         EventId heard{};
         bool found = true; ///< a key that does not exist counts as 0
     };
@@ -69,13 +69,15 @@ private:
         EventId send{};
         EventId applied{};
         std::optional<Read> basis{};
-        std::vector<std::int64_t> deltas{}; ///< of the additions that were open at the node
+        std::vector<std::int64_t> deltas{}; ///< the deltas of the node's pending `add` requests
     };
     struct Requester
     {
         std::map<RequestId, std::int64_t> additions{};
-        std::map<RequestId, std::map<Key, Read>> clientReads{}; ///< what it has read since then
-        std::vector<Read> reads{}; ///< on which no write is based yet
+        /// For each pending client read, the service reads that the node has received since it
+        /// began.
+        std::map<RequestId, std::map<Key, Read>> clientReads{};
+        std::vector<Read> reads{}; ///< the service reads that no write has been paired with yet
     };
 
     static bool differBy(std::int64_t to, std::int64_t from,
@@ -194,7 +196,8 @@ private:
     void checkWrite(const Key& key, const std::vector<Write>& history, const Write& write)
     {
         const auto current = history.back().value;
-        // A node that keeps its own sum also writes what it once read plus an addition, by chance.
+        // The pairing is certain only if the read's response caused the write. A node that keeps
+        // its own sum can write an earlier read value plus a delta by coincidence.
         const bool direct = write.basis && (*m_trace)[write.send].cause == write.basis->heard;
         const bool fitsCurrent = differBy(write.value, current, write.deltas);
         if (write.basis && write.basis->value != current && (direct || !fitsCurrent)) {
@@ -314,8 +317,8 @@ private:
     const trace::Trace* m_trace;
     std::set<NodeId> m_services;
     std::map<NodeId, Requester> m_askers;
-    std::map<EventId, Write> m_writes; ///< on their way, by their Send
-    std::map<EventId, Read> m_answers; ///< by their Send
+    std::map<EventId, Write> m_writes; ///< the writes in flight, by their Send event
+    std::map<EventId, Read> m_answers; ///< the read responses, by their Send event
     std::map<Key, std::vector<Write>> m_histories;
 };
 

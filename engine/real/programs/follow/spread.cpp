@@ -26,7 +26,7 @@ std::string_view whyDropped(const trace::Event& drop)
     }
 }
 
-/// Gives each node its place in the tree of one value.
+/// Builds the tree that shows how one value spread from node to node.
 class SpreadTreeBuilder
 {
 public:
@@ -84,7 +84,7 @@ private:
     using Status = ValueStep::Status;
     using Delivery = ValueStep::Delivery;
 
-    /// The lower, the better it explains a loss.
+    /// Why a node lacks the value, ordered from the best explanation of a loss to the worst.
     enum class LossCause : std::uint8_t { Forgot, Ignored, Dropped, Late, NeverSent, None };
 
     struct Carrier
@@ -95,7 +95,7 @@ private:
     struct TreeNode
     {
         NodeId from{};
-        EventId got{}; ///< none: it has not, or no message shows when
+        EventId got{}; ///< the event at which the node received the value; empty if none is known
         bool received = false;
         ValueStep step{};
         LossCause blame = LossCause::None;
@@ -115,7 +115,7 @@ private:
     [[nodiscard]] std::string since(EventId event) const
     {
         const Duration time = (*m_trace)[event].at - (*m_trace)[m_added.request].at;
-        Duration unit(1); // of the third digit
+        Duration unit(1); // becomes the unit that keeps three significant digits
         while (time / unit >= 1000) {
             unit *= 10;
         }
@@ -154,8 +154,9 @@ private:
         place.step.message = arrived ? (*m_trace)[m_added.arrival].cause : EventId{};
     }
 
-    /// The node that a message with the value reaches next. A number in a doubtful field counts
-    /// only for a node that has the value, and that no other message explains.
+    /// Adds the node that a message with the value reaches next, and returns false if there is
+    /// none. A match in a field that may not hold values is only a guess. Guesses come after
+    /// certain matches, and do not count for a node whose last read lacks the value.
     bool addNextReceiver()
     {
         const Carrier* next = nullptr;
@@ -190,7 +191,8 @@ private:
         return true;
     }
 
-    /// Of the nodes that pass the test, the one that has sent most to this node; none if none has.
+    /// Returns the node that has sent the most messages to `node`, among those that pass the test.
+    /// Returns an empty id if none of them has sent any.
     template <class Test>
     [[nodiscard]] NodeId usualSender(NodeId node, const Test& test) const
     {
@@ -206,7 +208,8 @@ private:
         return best;
     }
 
-    /// A node that has the value although no message shows it: the program may send ranges or bits.
+    /// Adds a node that has the value although no message to it contains the value. For example,
+    /// the program may send ranges or bitmaps. Returns false if there is no such node.
     bool addUnexplainedHolder()
     {
         NodeId chosen;
@@ -229,7 +232,8 @@ private:
         return true;
     }
 
-    /// Says why a node that has received the value does not return it.
+    /// Sets the status of a node that received the value. If its last read lacks the value, also
+    /// records why.
     void classifyReceiver(NodeId node, TreeNode& place) const
     {
         place.step.status = has(node) == true ? Status::Good : Status::Plain;
@@ -265,7 +269,7 @@ private:
         }
     }
 
-    /// A node to which the value was sent, but which it has not reached.
+    /// Adds a node to which the value was sent, but at which it never arrived.
     void addUnreached(NodeId node, const std::vector<Carrier>& carriers)
     {
         const Carrier* newest = nullptr;
@@ -302,8 +306,8 @@ private:
               fmt::format("it stopped between {} and {}", from, to));
     }
 
-    /// A neighbour in the topology that has its place; if possible, one that has received the
-    /// value.
+    /// Returns a topology neighbour that is already in the tree, preferably one that has received
+    /// the value.
     [[nodiscard]] NodeId placedNeighbour(NodeId node) const
     {
         NodeId best;
@@ -316,8 +320,8 @@ private:
         return best;
     }
 
-    /// Hangs a node to which nobody has sent the value below the one from which it hears most, or
-    /// else below a neighbour.
+    /// Adds a node to which the value was never sent. Its parent `from` is the node that sends it
+    /// the most messages, or else a neighbour.
     void addNeverSent(NodeId node, NodeId from)
     {
         const bool hears = m_carriers->messageCounts.contains({node, from});
@@ -387,7 +391,8 @@ private:
         }
     }
 
-    /// Adds the steps below a node, and finds the cause among them.
+    /// Appends the subtree below `from` to `tree`, and updates `cause` to the step that best
+    /// explains the loss.
     void list(NodeId from, std::size_t parent, ValueTree& tree, const TreeNode*& cause) const
     {
         for (const auto& [node, place] : m_treeNodes) {
@@ -397,7 +402,8 @@ private:
             const auto rank = [](const TreeNode& each) {
                 return std::tuple(each.step.guess, each.blame, each.step.event);
             };
-            // A service that the value did not reach explains a loss as well as a node does.
+            // A service that never got the value can also be the cause, although it has no last
+            // read.
             const bool matters = place.blame != LossCause::None
                 && (has(node) == false
                     || (std::ranges::count(m_holdings->programs, node) == 0 && isLost()));
@@ -461,7 +467,8 @@ private:
     std::int64_t m_value;
     SetContents::Addition m_added;
     NodeId m_origin;
-    std::map<NodeId, std::vector<Carrier>> m_to; ///< in the order of sending
+    /// The messages that carry the value to each node, in the order of sending.
+    std::map<NodeId, std::vector<Carrier>> m_to;
     std::set<std::string> m_paths;
     std::map<NodeId, TreeNode> m_treeNodes;
 };

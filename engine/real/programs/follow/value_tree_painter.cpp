@@ -7,7 +7,7 @@ namespace lightcone::real::programs {
 
 namespace {
 
-/// Lays a story out from left to right, or from top to bottom if its boxes get more room so.
+/// Lays out a value tree from left to right, or from top to bottom if that gives larger boxes.
 class ValueTreePainter
 {
 public:
@@ -68,7 +68,7 @@ private:
     static constexpr double smallest = 0.85;
     static constexpr double largest = 1.5;
 
-    /// Leaves stand side by side, and every other step in the middle of those below it.
+    /// Places the leaves side by side, and centres every other step over its children.
     void layOutAcross()
     {
         const auto& steps = m_tree->steps;
@@ -93,7 +93,7 @@ private:
 
     [[nodiscard]] Point minCell(bool downwards) const
     {
-        // The root stands alone in its row, so downwards only the others must fit side by side.
+        // The root is alone in its row, so its width does not matter in the top-down layout.
         const double others = m_tree->steps.size() > 1 ? widestBelowRoot() : m_labelWidth;
         return downwards ? Point{others + 3, boxHeight + 20}
                          : Point{m_labelWidth + 24, boxHeight + 4};
@@ -150,7 +150,8 @@ private:
                                            : render::Stroke{ColorRole::Calm, 1.6, dash};
     }
 
-    /// A line with right angles; what happened on it stands on its last part.
+    /// Draws the right-angled edge from a step's parent. The last segment shows the delivery
+    /// outcome.
     void drawEdge(std::size_t place)
     {
         const auto& step = m_tree->steps[place];
@@ -163,7 +164,7 @@ private:
                                        : Point{from.x + (to.x - from.x) * 0.25, from.y};
         const Point turn = m_downwards ? Point{to.x, fork.y} : Point{fork.x, to.y};
         const auto stroke = strokeOf(step.delivery, step.guess);
-        // Steps with one parent share this part, so it shows only whether anything was sent.
+        // Siblings share these first segments, so they show only whether a message was sent.
         m_drawing.add(render::PathItem{
             {from, fork, turn},
             step.delivery == Delivery::Never ? stroke : strokeOf(Delivery::Delivered, step.guess)});
@@ -220,7 +221,7 @@ private:
         }
     }
 
-    /// Explains only what the picture has.
+    /// Draws the legend, with entries only for the symbols that occur in the tree.
     void drawLegend()
     {
         Point at{margin, m_drawing.height - legendHeight / 2};
@@ -272,7 +273,7 @@ private:
     const ValueTree* m_tree;
     const ValueTreeStyle* m_style;
     const render::TextMeasure* m_measure;
-    std::vector<double> m_across; ///< by step, in leaves
+    std::vector<double> m_across; ///< each step's position across the tree, in leaf widths
     double m_leaves = 0;
     double m_levels = 1;
     double m_labelWidth = 0;

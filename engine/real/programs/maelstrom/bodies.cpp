@@ -13,7 +13,8 @@ namespace lightcone::real::programs {
 namespace {
 
 constexpr std::size_t maxTypes = 200;
-constexpr std::size_t maxForms = 32; ///< per type; the timeline and the figures track each form
+/// The maximum number of shapes per message type. The timeline and the metrics track each shape.
+constexpr std::size_t maxForms = 32;
 constexpr std::size_t longestType = 60;
 
 } // namespace
@@ -69,7 +70,8 @@ describe::ShapePtr BodyRegistry::typesOf(trace::Channel channel) const
     describe::Shape all{describe::ShapeKind::Variant};
     std::uint64_t parts = 0;
     for (const auto& type : types) {
-        // A file refuses a type with more than 10,000 parts.
+        // The file format rejects a type with more than 10,000 parts, so the excess becomes plain
+        // text.
         parts += m_shapes.partsOf(type.shape);
         const bool small = parts < 8000;
         all.fields.push_back(

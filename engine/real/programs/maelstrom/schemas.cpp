@@ -11,7 +11,8 @@ namespace json = boost::json;
 
 namespace {
 
-/// The one field that an answer has beside type, msg_id and in_reply_to; empty if it has none.
+/// Returns the only field that a response of this type may have besides type, msg_id and
+/// in_reply_to. Returns "" if the type has no such field.
 std::string_view resultFieldOf(std::string_view type, std::string_view readField)
 {
     using Field = std::pair<std::string_view, std::string_view>;
@@ -26,8 +27,8 @@ std::string_view resultFieldOf(std::string_view type, std::string_view readField
     return found != fields.end() ? found->second : std::string_view();
 }
 
-/// What the field should be; nullptr if it is that. A schema takes null for a list, but not for a
-/// map.
+/// Returns a description of the expected value, or nullptr if the field is valid. Maelstrom's
+/// schemas accept null in place of a list, but not in place of a map.
 const char* expectedInstead(std::string_view name, const json::value& value)
 {
     if (name == "msg_id" && !isWholeNumber(value)) {
@@ -63,7 +64,8 @@ std::optional<std::string> whyAnswerIsRefused(const Message& answer, std::string
                 sentence(fmt::format("with {} as {}", shortText(member.value()), name)), expected);
         }
     }
-    // The judges read all other results, and so miss them.
+    // Only a missing "offsets" is reported here. The workload checkers report other missing
+    // results.
     if (result == "offsets" && !answer.body.contains("offsets")) {
         return sentence("without offsets");
     }

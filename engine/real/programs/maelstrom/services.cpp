@@ -11,14 +11,14 @@ namespace json = boost::json;
 
 namespace {
 
-constexpr std::uint64_t maxPastStates = 32; ///< how far seq-kv looks into the past
+constexpr std::uint64_t maxPastStates = 32; ///< how many recent states a seq-kv read can see
 
 json::object errorBody(int code, std::string text)
 {
     return {{"type", "error"}, {"code", code}, {"text", std::move(text)}};
 }
 
-/// A value as Clojure prints it, which is how Maelstrom's errors quote it.
+/// Formats a value as Clojure prints it, because Maelstrom's errors quote values that way.
 std::string clojureText(const json::value& value)
 {
     std::string text;
@@ -44,7 +44,7 @@ struct ServiceResult
     std::optional<json::value> written{};
 };
 
-/// What a key-value store does with a request, if the key has this value (nullptr: none).
+/// Executes a key-value request on the key's `current` value, which is nullptr for a missing key.
 ServiceResult serve(const json::object& request, const json::value* current)
 {
     const auto type = memberOf(request, "type");
@@ -114,8 +114,8 @@ json::object MaelstromServices::linearizable(const std::string& key, const json:
     return std::move(served.reply);
 }
 
-/// A request that changes nothing may see any state since the last one that this client saw. A
-/// change applies to the newest state.
+/// Serves a seq-kv request. A request that changes nothing may see any state since the last state
+/// that this client saw. A change applies to the newest state.
 json::object MaelstromServices::sequential(const std::string& key, const std::string& from,
                                            const json::object& request)
 {
@@ -147,7 +147,7 @@ json::object MaelstromServices::sequential(const std::string& key, const std::st
     return std::move(served.reply);
 }
 
-/// One random replica merges the state of a random replica.
+/// Merges the state of one random replica into another random replica.
 void MaelstromServices::mergeReplicas()
 {
     const auto& source = m_replicas[m_dice.below(m_replicas.size())];
@@ -163,7 +163,8 @@ void MaelstromServices::mergeReplicas()
     }
 }
 
-/// Any replica answers. Maelstrom computes a merge too, but then discards it.
+/// Serves an lww-kv request from a random replica. With `asMaelstrom` the replicas never merge,
+/// because Maelstrom computes a merge but then discards it.
 json::object MaelstromServices::eventual(const std::string& key, json::object request)
 {
     if (m_asMaelstrom) {

@@ -20,7 +20,8 @@ using describe::Value;
 
 namespace {
 
-// A file may hold 20,000 types of 10,000 parts, each nested 64 deep.
+// These limits stay below those of the file format: 20,000 types, 10,000 parts per type, and a
+// nesting depth of 64.
 constexpr std::size_t maxShapes = 4000;
 constexpr std::uint64_t maxParts = 1000;
 constexpr unsigned deepest = 12;
@@ -35,7 +36,7 @@ bool isFieldName(std::string_view key)
         && !ascii::isDigit(key.front()) && !ascii::isDigit(key.back());
 }
 
-/// What the fields of Maelstrom's messages mean.
+/// Returns the facet for a well-known field name of Maelstrom's messages.
 Facet facetOf(std::string_view field)
 {
     constexpr std::array details{"msg_id", "in_reply_to", "create_if_not_exists"};
@@ -265,7 +266,7 @@ ShapePtr ShapeInferrer::join(const ShapePtr& one, const ShapePtr& other)
     return m_json;
 }
 
-/// A field that only one of them has is optional.
+/// Merges two record shapes. A field that only one of them has becomes optional.
 ShapePtr ShapeInferrer::joinRecords(const Shape& one, const Shape& other)
 {
     Shape joined{ShapeKind::Record, one.name, one.tone};

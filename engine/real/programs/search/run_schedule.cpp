@@ -19,7 +19,7 @@ using trace::Kind;
 
 namespace {
 
-/// When all nodes had answered init and topology for the first time.
+/// Returns the time at which all nodes had first responded to `init` and `topology`.
 Instant readyAt(const trace::Trace& trace)
 {
     Instant ready{};
@@ -33,7 +33,8 @@ Instant readyAt(const trace::Trace& trace)
     return ready;
 }
 
-/// Appends the numbers and texts of a value in their order. Lists may have become JSON texts.
+/// Appends the numbers and strings in a value to `words`, in order. A string that contains JSON is
+/// expanded, because the trace may store a list as JSON text.
 void appendScalars(const boost::json::value& value, std::string& words)
 {
     if (const auto* list = value.if_array()) {
@@ -73,7 +74,7 @@ std::string bodyScenarioText(std::string_view type, const boost::json::value& bo
     return words;
 }
 
-/// A request as a scenario writes it; nothing if those words would be another request.
+/// Returns the request in scenario syntax, or nullopt if that text would parse to another request.
 std::optional<std::string> requestScenarioText(const Workload& workload,
                                                const trace::Event& request)
 {
@@ -87,7 +88,8 @@ std::optional<std::string> requestScenarioText(const Workload& workload,
                                                             : std::nullopt;
 }
 
-/// Requests are scheduled by their own events, and another run has other messages.
+/// Returns false for traffic and for actions on single messages. Requests are scheduled from their
+/// own events instead, and another run does not have the same messages.
 bool belongsInSchedule(const scenario::parser::Act& act)
 {
     return roleOf(verbOf(act)) != faults::actions::VerbRole::Traffic
@@ -162,7 +164,8 @@ Duration inWholeMilliseconds(Duration time)
     return std::chrono::floor<std::chrono::milliseconds>(std::max(time, Duration::zero()));
 }
 
-/// Adds where a breach began: the request of a lost value, or the first of two writes.
+/// Adds to `failure` when and at which nodes the violation began: at the request of a lost value,
+/// or at the first of two conflicting writes.
 void locateFailure(FailureSignature& failure, const ProgramSettings& settings,
                    const trace::Trace& trace, EventId cause)
 {
@@ -297,7 +300,8 @@ RunSchedule scheduleOf(const ProgramSettings& settings, const trace::Trace& trac
         if (event.kind != Kind::Request) {
             continue;
         }
-        // The clients make the last reads, and the later requests of an operation, by themselves.
+        // Skip the final reads and follow-up requests, because the clients generate them by
+        // themselves.
         const bool byHand = event.cause && trace[event.cause].kind == Kind::Act;
         const bool last = settings.workload->readsAtEnd && at >= schedule.end + settings.settle;
         if (byHand || (spelled && !event.cause && !last)) {

@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Runs wait most of the time, so many fit on a processor.
+/// Returns how many runs to execute in parallel. Runs are mostly idle, so many fit on one CPU.
 std::size_t runsAtOnce(unsigned requested, std::uint32_t nodes)
 {
     constexpr unsigned programsPerProcessor = 16;
@@ -60,7 +60,9 @@ public:
         ShrinkResult result{m_first.rule};
         result.before = spelled.size();
         result.before.requests += spelled.leftOut;
-        // A short wait saves most of the time, but a program that is only slow fails with it too.
+        // Try a short wait before the final reads first, because it saves most of the time. A
+        // program that is merely slow also fails with the short wait, so fall back to the full
+        // wait.
         const auto fullWait = m_settings->settle;
         const auto shortWait = m_settings->workload->readsAtEnd
             ? std::min(fullWait,
@@ -70,8 +72,9 @@ public:
             : fullWait;
         for (const auto wait : std::set{shortWait, fullWait}) {
             reduce(generated, spelled, wait);
-            if (std::exchange(m_best.settle, fullWait)
-                != fullWait) { // so that the mended program passes
+            // The result gets the full wait, so that a fixed program passes it. A failing run with
+            // the short wait is then no longer a run of the result.
+            if (std::exchange(m_best.settle, fullWait) != fullWait) {
                 m_failing.reset();
             }
             m_progress->describe("measuring the failure rate: " + m_best.size().text());
@@ -135,7 +138,8 @@ private:
         }
     }
 
-    /// Nothing if the run does not fail in the same way, or is not the one that was written.
+    /// Runs a scenario once. Returns nullopt if the run does not show the original failure, or if a
+    /// line of the scenario failed.
     [[nodiscard]] std::optional<FailedRun> attempt(const std::string& text) const
     {
         auto parsed = scenario::parser::parseScenario(text);
@@ -155,7 +159,7 @@ private:
                        : std::nullopt;
     }
 
-    /// Only a run that fails in the same way counts as failed here.
+    /// Runs the schedule `times` times, and counts only the runs that show the original failure.
     RepeatResult repeat(const RunSchedule& schedule, std::uint32_t times)
     {
         const auto text = scenarioOf(*m_settings, schedule);
@@ -178,7 +182,8 @@ private:
         return counted;
     }
 
-    /// Takes the first recipe that fails twice, so that one lucky run leads nowhere.
+    /// Adopts the first schedule that fails twice, so that a chance failure cannot mislead the
+    /// search. Returns false if it adopts none.
     bool adoptOneOf(const std::vector<RunSchedule>& schedules)
     {
         for (auto next = schedules.begin(); next != schedules.end();) {
@@ -187,7 +192,7 @@ private:
                 return false;
             }
             std::vector<std::pair<const RunSchedule*, std::string>> batch;
-            // A long run would keep all the short ones beside it waiting.
+            // Batch only runs of similar length, because a batch waits for its longest run.
             for (; next != schedules.end()
                  && batch.size() < runsAtOnce(m_options.threads, next->nodes)
                  && (batch.empty() || next->end <= 2 * batch.front().first->end + 2s);
@@ -230,8 +235,8 @@ private:
     SearchOptions m_options;
     const Progress* m_progress;
     FailureSignature m_first;
-    FailureSignature m_failure; ///< of m_best
-    std::shared_ptr<const ReplayableRun> m_failing; ///< a run of m_best
+    FailureSignature m_failure; ///< the failure that m_best shows
+    std::shared_ptr<const ReplayableRun> m_failing; ///< a failing run of m_best
     RunSchedule m_best;
     std::set<std::size_t> m_tried;
     Clock::time_point m_deadline;

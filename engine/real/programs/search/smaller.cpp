@@ -15,7 +15,8 @@ namespace {
 constexpr std::size_t maxSpelledLines = 5000;
 constexpr std::size_t maxShares = 64;
 
-/// Long enough for a request and a few messages, also while other runs start their programs.
+/// Returns a time that is long enough for a request and a few messages, even while parallel runs
+/// are starting their programs.
 Duration breathOf(const RunSchedule& schedule)
 {
     return 800ms
@@ -31,8 +32,8 @@ auto faultEndedBy(const faults::actions::EndFault& end, Lines& lines)
     });
 }
 
-/// Removes the faults that later lines have ended. A repair that may have ended a fault only in
-/// part stays, together with its faults.
+/// Removes the faults that later lines have ended. If a repair may have ended a fault only partly,
+/// both lines are kept.
 void dropRepairedFaults(std::vector<RunSchedule::Line>& faults)
 {
     using faults::actions::Verb;
@@ -79,7 +80,8 @@ void dropUnmatchedEnds(std::vector<RunSchedule::Line>& lines)
     lines = std::move(kept);
 }
 
-/// The part of a recipe between two times. The faults that last into it begin with it.
+/// Returns the part of a schedule between two times. Faults that are still active at `from` are
+/// injected at the start of the excerpt.
 template <class Wanted>
 RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until,
                       const Wanted& requested)
@@ -103,7 +105,7 @@ RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until,
     return part;
 }
 
-/// The fault with the new names; nothing if it needs a node that is gone.
+/// Returns the fault's text with the kept nodes renumbered, or nullopt if it needs a removed node.
 std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint32_t nodes,
                                       const std::map<NodeId, NodeId>& kept,
                                       const ProgramNames& names)
@@ -132,7 +134,7 @@ std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint3
     return renamed != "partition" ? std::optional(renamed) : std::nullopt;
 }
 
-/// The requests of the other nodes go to the first that is kept.
+/// Returns the schedule reduced to `nodes`. Requests to removed nodes go to the first of `nodes`.
 RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& nodes,
                        const ProgramNames& names)
 {
@@ -154,7 +156,7 @@ RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& node
     return part;
 }
 
-/// Adds the recipe without the lines whose place passes the test, if there are any.
+/// Appends a copy of `whole` without the lines whose index satisfies `goes`, if any line does.
 template <class Goes>
 void addWithout(std::vector<RunSchedule>& schedules, const RunSchedule& whole, const Goes& goes)
 {
@@ -248,7 +250,7 @@ std::vector<RunSchedule> withFewerLines(const RunSchedule& whole)
         schedules.push_back(whole);
         schedules.back().rate /= 2;
     }
-    std::vector<std::size_t> ranks; // among the requests, or among the faults
+    std::vector<std::size_t> ranks; // each line's index among the requests or among the faults
     std::array<std::size_t, 2> counts{};
     for (const auto& line : lines) {
         ranks.push_back(counts[line.to ? 0 : 1]++);
@@ -278,7 +280,7 @@ std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole,
             schedules.back().network.*chance = 0;
         }
     }
-    // What chance has done once, a rule does every time.
+    // Replace random loss with a rule that drops the decisive message in every run.
     if (failure.loss
         && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::text) == 0) {
         auto& certain = schedules.emplace_back(whole);

@@ -6,7 +6,7 @@
 namespace lightcone::real::programs {
 namespace {
 
-/// How long the programs of a paused run may answer a step or an act.
+/// How long a paused run keeps reading the programs' output after a step or an action.
 constexpr std::chrono::milliseconds timeToAnswer{100};
 
 } // namespace
@@ -32,7 +32,7 @@ ProgramSource::ProgramSource(std::shared_ptr<SharedProcesses> programs, BranchHi
 {
 }
 
-/// Whether the processes stand at the end of this branch.
+/// Returns true if the running processes have received exactly this branch's inputs.
 bool ProgramSource::hasPrograms() const
 {
     return m_programs->host && host().tape() == m_past.tape && m_past.tape->size() == m_past.inputs;
@@ -84,7 +84,7 @@ void ProgramSource::halt(const session::Playback&, HaltReason why)
     }
 }
 
-/// Ends a repetition with the acts that wait for it.
+/// Cancels the replay, and discards the actions that were waiting for it to finish.
 void ProgramSource::cancelReplay()
 {
     if (!m_acts.empty()) {
@@ -122,8 +122,8 @@ void ProgramSource::runOnce(session::Playback& playback)
             break;
         }
     }
-    // A state belongs to the step before it. If that step is being looked at, views must look
-    // again.
+    // A reported state belongs to the preceding step, and adds no event. If the run is paused at
+    // that step, renew the trace so that the views read the state again.
     const auto changes = world.cluster().states().changes();
     if (std::exchange(m_programs->stateChanges, changes) != changes && world.last() == m_past.last
         && !playback.running()) {
@@ -132,7 +132,7 @@ void ProgramSource::runOnce(session::Playback& playback)
     updateHistory(playback);
 }
 
-/// Shows an input to the playback, and returns whether that has stopped it.
+/// Checks the playback's goal after an input, and returns true if the playback has stopped.
 bool ProgramSource::hasReachedGoal(session::Playback& playback, RunInput::Kind kind)
 {
     if (!playback.running()) {
@@ -153,7 +153,7 @@ bool ProgramSource::hasReachedGoal(session::Playback& playback, RunInput::Kind k
     return !playback.running();
 }
 
-/// Starts new programs for this branch, and brings them a slice closer to its end.
+/// Replays this branch's inputs for one time slice. The first call starts new processes.
 void ProgramSource::advanceReplay(session::Playback& playback)
 {
     auto& repetition = m_programs->replay;
@@ -210,7 +210,7 @@ void ProgramSource::performQueuedActs(session::Playback& playback)
     }
 }
 
-/// Makes what the host has done the past of this branch.
+/// Copies the host's current run into this branch's history.
 void ProgramSource::updateHistory(session::Playback& playback)
 {
     auto& world = host().programRun();
@@ -218,7 +218,7 @@ void ProgramSource::updateHistory(session::Playback& playback)
     m_past.tape = host().tape();
     m_past.inputs = m_past.tape->size();
     m_past.last = world.last();
-    // While the run waits for the person, the picture stands still.
+    // While the run is paused, the displayed time advances only with new events.
     m_past.now = playback.running() || !m_past.last
         ? host().now()
         : std::max(m_past.now, (*m_past.states->trace())[m_past.last].at);
@@ -255,7 +255,7 @@ session::SourcePtr ProgramSource::shortened(std::size_t inputs) const
     return std::make_unique<ProgramSource>(m_programs, std::move(past));
 }
 
-/// The fork begins after the input that made the event.
+/// Forks the run just after the input that produced the event.
 Result<session::Source::Fork> ProgramSource::fork(EventId event, const std::string& /*name*/,
                                                   const std::string& /*parent*/) const
 {

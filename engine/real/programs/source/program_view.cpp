@@ -9,7 +9,8 @@
 namespace lightcone::real::programs {
 namespace {
 
-/// The workload is judged at the end. Until then, only the programs' lines are.
+/// Returns the checks to display. The workload's rules are checked only at the end of the run.
+/// Until then, only the rule about the programs' output has a result.
 std::vector<analysis::checkers::Check> checksOfPrograms(const trace::Trace& trace, EventId last,
                                                         bool over)
 {
@@ -59,7 +60,7 @@ struct ProgramView final : session::SourceView
         if (action == nullptr) {
             return std::nullopt;
         }
-        bool known = true; // not if a query selects the node
+        bool known = true; // becomes false if a query selects the node
         const auto nameOf = [this](NodeId node) {
             return settings->workloadSettings.names.nameOf(node);
         };
@@ -70,7 +71,8 @@ struct ProgramView final : session::SourceView
         return known ? why : std::nullopt;
     }
 
-    /// The scenario causes the same faults at the same times. What the programs do is up to them.
+    /// Returns a scenario that injects the same faults at the same times. The programs may still
+    /// behave differently when it is run.
     [[nodiscard]] Result<std::string> scenario() const override
     {
         auto scenario = settings->scenario;
@@ -134,7 +136,7 @@ session::SourceViewPtr ProgramSource::view(const session::Playback*)
     return view;
 }
 
-/// snapshot: with what the playback says.
+/// Returns the status to display. `snapshot` must already contain the playback's status.
 session::Status ProgramSource::status(const session::Snapshot& snapshot) const
 {
     using Kind = session::Status::Kind;

@@ -14,7 +14,7 @@ using trace::Kind;
 
 namespace {
 
-/// Maelstrom's errors after which a request has certainly not happened and never will.
+/// Returns true for Maelstrom's error codes that guarantee that the request never takes effect.
 bool isDefinite(std::int64_t code)
 {
     constexpr std::array codes{1, 10, 11, 12, 14, 20, 21, 22, 30};
@@ -27,7 +27,7 @@ std::string typeOf(const json::object& body)
     return text != nullptr ? std::string(text->data(), text->size()) : std::string();
 }
 
-/// Operations that our own loop has begun too late are made up for, but no longer stalls.
+/// If the event loop runs late, the clients catch up on at most this much of their schedule.
 constexpr Duration maxBacklog = std::chrono::milliseconds(50);
 constexpr Duration longestLastReads = std::chrono::seconds(10);
 
@@ -114,8 +114,8 @@ void WorkloadClients::probe(NodeId node, json::object body, EventId cause)
     sendRequest(client, std::move(body), false, cause);
 }
 
-/// A client whose request has an unknown end is replaced by a new one, because the old request may
-/// still be answered.
+/// Gives a client a new identity after a request with an unknown outcome, because the response to
+/// the old request may still arrive.
 void WorkloadClients::replaceIdentity(Client& client)
 {
     client.process = ++m_processes;
@@ -185,7 +185,8 @@ void WorkloadClients::processDue()
     }
 }
 
-/// Whether a fault can explain that the open request fails. Maelstrom takes no partition for that.
+/// Returns true if a fault can explain why the client's open request failed. With `asMaelstrom`, a
+/// partition is no excuse; only a stopped node is.
 bool WorkloadClients::isExcusedByFault(const Client& client) const
 {
     return (!client.faultVersion || client.faultVersion != m_cluster->faultFreeVersion())
@@ -278,7 +279,7 @@ void WorkloadClients::endRequest(Client& client, OperationStatus ending, node::A
     }
     operation.reply = m_journal->add(std::move(event));
     operation.until = m_journal->now();
-    // A read without an answer has no effect, so it counts as failed.
+    // A read has no effect, so a read with an unknown outcome counts as failed.
     const auto type = typeOf(operation.requestBody);
     operation.ending =
         ending == OperationStatus::Unknown && type == "read" ? OperationStatus::Failed : ending;
@@ -315,7 +316,7 @@ void WorkloadClients::count(const WorkloadOperation& operation, OperationStatus 
     }
 }
 
-/// Sends the next request of the operation, or counts its end.
+/// Sends the operation's next request. If there is none, records the operation's outcome.
 void WorkloadClients::continueOperation(Client& client, const WorkloadOperation& ended)
 {
     if (auto body = m_generator->followUp(ended)) {
@@ -336,7 +337,7 @@ void WorkloadClients::handleMessage(NodeId id, const Message& message, EventId e
 {
     const auto found = std::ranges::find(m_clients, id, &Client::id);
     if (found == m_clients.end() || !found->open) {
-        return; // an answer that came too late, or once more
+        return; // a late or duplicate response
     }
     const auto expected = typeOf(found->open->requestBody) + "_ok";
     if (const auto question = message.number("in_reply_to"); question != found->sent) {
@@ -405,7 +406,7 @@ void WorkloadClients::checkResponses(WorkloadResult& verdict) const
     if (m_asked.empty() && !m_load.mayBeIdle) {
         fails({}, "nothing was asked");
     }
-    // The cause comes before all that follows from it.
+    // A response with a wrong in_reply_to probably caused the other violations, so list it first.
     if (m_stray && std::ssize(verdict.violations) > before) {
         verdict.violations.insert(verdict.violations.begin(),
                                   Verdict::violated(m_stray->text, m_stray->event)
@@ -429,7 +430,8 @@ void WorkloadClients::checkMetrics(WorkloadResult& verdict) const
                 m_firstFailure)
                 .forRule(WorkloadChecker::availabilityRule));
     }
-    // Random gaps alone miss the number by less than its square root.
+    // Report only a shortfall that chance cannot explain. The random gaps alone typically change
+    // the count by less than its square root.
     const auto missing = m_expectedOperations - static_cast<double>(m_generated);
     if (missing > m_expectedOperations / 10 && missing > 2 * std::sqrt(m_expectedOperations)) {
         verdict.remarks.push_back(

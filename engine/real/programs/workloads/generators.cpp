@@ -14,15 +14,15 @@ namespace json = boost::json;
 
 namespace {
 
-/// Reads and writes on a few keys at a time. Each key is used twice as often as the one before it,
-/// and gives its place to a new one when it has had all its writes.
+/// Chooses reads and writes on a small set of active keys. Each key is used twice as often as the
+/// previous key. A key that has reached its maximum number of writes is replaced by a new key.
 class KeyPool
 {
 public:
     struct KeyAccess
     {
         std::int64_t key = 0;
-        std::int64_t value = 0; ///< from 1 for each key; 0: a read
+        std::int64_t value = 0; ///< the value to write, counted from 1 per key; 0 for a read
     };
 
     explicit KeyPool(const WorkloadSettings& terms)
@@ -56,7 +56,7 @@ public:
 private:
     std::int64_t m_maxWrites;
     std::int64_t m_fresh = 0;
-    std::vector<KeyAccess> m_active; ///< with the newest value
+    std::vector<KeyAccess> m_active; ///< the active keys, each with its last written value
 };
 
 class TransactionGenerator final : public RequestGenerator
@@ -86,7 +86,7 @@ private:
     std::string_view m_write;
 };
 
-/// The highest offset of each key in the answer to a poll.
+/// Returns the highest offset of each key in the response to a poll.
 KafkaOffsets highestPolled(const json::object& answer)
 {
     KafkaOffsets highest;
@@ -98,8 +98,8 @@ KafkaOffsets highestPolled(const json::object& answer)
     return highest;
 }
 
-/// Clients send, and poll the keys that they have been assigned. They commit what they have polled.
-/// In the end they poll everything from the start.
+/// Generates the Kafka workload. Clients send messages, poll their assigned keys, and commit the
+/// polled offsets. At the end they poll all keys from the start.
 class KafkaGenerator final : public RequestGenerator
 {
 public:
@@ -161,7 +161,8 @@ public:
     std::optional<json::object> finalRequest(const Requester& requester,
                                              std::uint64_t made) override
     {
-        constexpr std::uint32_t maxFruitless = 50; // as many as Maelstrom has time for
+        // Maelstrom has time for about this many final polls.
+        constexpr std::uint32_t maxFruitless = 50;
         auto& consumer = m_consumers[requester.client];
         if (made == 0) {
             consumer = {};
@@ -180,9 +181,9 @@ private:
     struct Consumer
     {
         std::uint64_t process = 0;
-        Instant crash{}; ///< when it forgets its keys
-        KafkaOffsets next{}; ///< of the assigned keys
-        std::uint32_t fruitless = 0; ///< final polls in a row that brought nothing new
+        Instant crash{}; ///< when the consumer "crashes" and forgets its assigned keys
+        KafkaOffsets next{}; ///< the next offset to poll for each assigned key
+        std::uint32_t fruitless = 0; ///< consecutive final polls that returned no new message
     };
 
     /// Adds the keys whose newest message nobody has polled.
@@ -196,8 +197,9 @@ private:
         }
     }
 
-    /// Maelstrom asks for the committed offsets, but looks for the key beside "offsets" instead of
-    /// in it. So it begins each new key at 0, and no answer can lead a client astray.
+    /// Assigns the requested keys to the consumer, and starts each new key at offset 0. The
+    /// response is ignored, as in Maelstrom: it requests the committed offsets, but looks up each
+    /// key in the body instead of in "offsets". So a wrong response cannot mislead a client.
     static void assign(Consumer& consumer, const WorkloadOperation& ended)
     {
         KafkaOffsets next;
@@ -209,9 +211,10 @@ private:
     }
 
     KeyPool m_pool;
-    std::optional<KeyPool::KeyAccess> m_postponed; ///< an assignment of its key came first
+    /// An access that was postponed, because its key is being assigned first.
+    std::optional<KeyPool::KeyAccess> m_postponed;
     std::map<std::uint32_t, Consumer> m_consumers;
-    KafkaOffsets m_sent; ///< the highest of each key
+    KafkaOffsets m_sent; ///< the highest offset sent for each key
     KafkaOffsets m_polled;
     Instant m_now{};
 };

@@ -10,7 +10,8 @@
 #include <array>
 #include <fmt/format.h>
 
-// Another workload is one more row here, with its generator, and one in the table of judges.
+// To add a workload, add a row with its generator in this file, and a row to the table of workload
+// checkers.
 namespace lightcone::real::programs {
 
 namespace json = boost::json;
@@ -39,7 +40,8 @@ json::object nextOfSet(Dice& dice, std::uint64_t number)
                             : json::object{{"type", "add"}, {"element", number}};
 }
 
-/// Maelstrom draws the same for both counters, and leaves out what a g-counter cannot add.
+/// Returns a read or an addition. Like Maelstrom, it draws from the same range for both counter
+/// workloads, and discards deltas below `minimum`, such as negative ones for a g-counter.
 json::object nextOfCounter(Dice& dice, std::int64_t minimum)
 {
     while (!dice.chance(0.5)) {
@@ -60,7 +62,8 @@ json::object nextChange(Dice& dice, std::uint64_t /*number*/)
     return nextOfCounter(dice, -5);
 }
 
-/// A new key now and then keeps each key's history short enough to be judged.
+/// Returns a read, write or cas. The key changes regularly, so that each key's history stays short
+/// enough to check.
 json::object nextOfStore(Dice& dice, std::uint64_t number)
 {
     constexpr std::uint64_t perKey = 66;
@@ -80,7 +83,7 @@ json::object nextOfStore(Dice& dice, std::uint64_t number)
 
 using NextRequest = json::object (*)(Dice&, std::uint64_t number);
 
-/// Requests that depend only on the number of those before them that were no reads.
+/// Generates requests from a function whose only state is the number of earlier non-read requests.
 class CountingGenerator final : public RequestGenerator
 {
 public:
@@ -126,11 +129,12 @@ constexpr std::array theWorkloads{
 
 constexpr std::int64_t largestValue = 1'000'000'000;
 
-/// A request as a person writes it: its type, and then the values of its fields.
+/// The syntax of a request in a scenario: its type, followed by the values of its fields.
 struct RequestForm
 {
     std::string_view workload;
-    std::string_view sample; ///< if it has no value, the value may be left out
+    /// An example request. If the example has no value, the user may omit the value too.
+    std::string_view sample;
     std::array<std::string_view, 3> fields{};
     std::int64_t minValue = -largestValue;
     std::int64_t maxValue = largestValue;

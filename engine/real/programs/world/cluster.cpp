@@ -25,7 +25,7 @@ constexpr std::size_t longestNote = 4096;
 constexpr std::size_t maxAsked = 100'000;
 constexpr std::string_view stateMark = "LIGHTCONE_STATE";
 
-/// "c12" and 'c' → 12
+/// Parses the number in a name: returns 12 for the name "c12" and the letter 'c'.
 std::optional<std::uint32_t> numberInName(std::string_view name, char letter)
 {
     const bool fits = name.size() > 1 && name.front() == letter && name[1] != '0';
@@ -176,7 +176,8 @@ void ProgramCluster::fail(std::string problem, EventId where)
 /// Counts a line against the limits of a run.
 void ProgramCluster::countBytes(std::size_t bytes)
 {
-    constexpr std::size_t overhead = 64; // even an empty line is kept for a repetition
+    // Even an empty line takes memory, because it is kept for replays.
+    constexpr std::size_t overhead = 64;
     m_bytes += bytes + overhead;
     if (m_journal->size() > maxEvents || m_bytes > maxBytes) {
         fail("the run has become too large: give it less time or fewer requests");
@@ -205,7 +206,7 @@ void ProgramCluster::sendFromClient(NodeId client, NodeId node, json::object bod
     sendMessage({nameOf(client), nameOf(node), std::move(body)}, client, node, cause, request);
 }
 
-/// Records the Send of a message and decides its fate.
+/// Records the Send of a message, and lets the network decide its delivery outcome.
 void ProgramCluster::sendMessage(Message message, NodeId from, NodeId to, EventId cause,
                                  RequestId request)
 {
@@ -264,7 +265,7 @@ ProgramCluster::InFlightMessage ProgramCluster::takeInFlight(EventId message)
     return flight;
 }
 
-/// Lets these messages go on, which were held or had to wait.
+/// Schedules the delivery of the held or waiting messages that satisfy `which`.
 void ProgramCluster::release(const std::function<bool(const InFlightMessage&)>& which)
 {
     std::vector<EventId> released;
@@ -308,7 +309,8 @@ void ProgramCluster::deliver(InFlightMessage flight)
         return;
     }
     auto& node = nodeOf(flight.to);
-    // A node that is starting may itself ask others, so answers reach it.
+    // Messages to a starting node wait, except for setup messages and replies. The node may need
+    // replies to its own requests to finish starting.
     const bool early = node.life == Life::Up && node.starting && flight.from != setupClient
         && !flight.message->number("in_reply_to");
     const bool held = m_holdsMessages && !isClient(flight.from) && flight.from != flight.to;

@@ -11,7 +11,7 @@ namespace lightcone::real::programs {
 using trace::Kind;
 using trace::Life;
 
-/// What each fault does to the programs and their network.
+/// Applies each kind of fault to the programs and their network.
 struct ProgramCluster::FaultApplier
 {
     ProgramCluster& cluster;

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t longestLastRead = 200;
 
-/// "0-4, 7", so that a gap stands out; JSON if they are not all whole numbers.
+/// Formats integers as ranges, such as "0-4, 7", so that gaps stand out. Returns JSON if any
+/// element is not an integer.
 std::string runsOfNumbers(const json::array& elements)
 {
     std::vector<std::int64_t> numbers;

@@ -10,7 +10,8 @@ namespace lightcone::real::programs {
 
 namespace {
 
-/// Any number of nodes, one, less than a third, a minority, a majority or all; but never none.
+/// Picks random nodes for a fault. Their number is one of: any number, one, less than a third, a
+/// minority, a majority, or all. At least one node is picked.
 std::vector<NodeId> drawVictims(const std::vector<NodeId>& nodes, Dice& dice)
 {
     const auto all = nodes.size();
@@ -32,7 +33,8 @@ Nemesis::Nemesis(const ProgramSettings& settings, const Dice& dice, const Progra
     if (!settings.faults.empty()) {
         m_schedules.push_back({std::nullopt, dice.fork(3)});
     }
-    // A seed gives the same partitions whatever else is wanted.
+    // Each kind of fault has its own random stream, so a seed gives the same partitions whichever
+    // other faults are enabled.
     const auto own = dice.fork(4);
     for (const auto fault : settings.nemesis) {
         m_schedules.push_back(
@@ -96,7 +98,7 @@ void Nemesis::repair(Schedule& schedule)
         m_cause(faults::network::HealAll{});
     }
     for (const auto& action : std::exchange(schedule.repairs, {})) {
-        if (!m_cluster->whyNot(action)) { // another schedule may have done it
+        if (!m_cluster->whyNot(action)) { // another schedule may already have made this repair
             m_cause(action);
         }
     }

@@ -42,7 +42,7 @@ ProgramRun::ProgramRun(const ProgramSettings& settings, const support::process::
     , m_script(*this)
     , m_namedClients(m_clients.newest())
 {
-    // Queries can ask for errors even if none comes.
+    // Register the error type in advance, so that queries can name it even if no error occurs.
     m_cluster.bodies().add({{"type", "error"}, {"code", 0}}, trace::Channel::Reply);
     if (auto checker = settings.challenge != nullptr
             ? checkerOf(*settings.challenge, settings.workload->name, m_cluster.nodes(),
@@ -118,8 +118,9 @@ Result<void> ProgramRun::applyInput(const RunInput& input)
         break;
     }
     if (m_clients.newest() > m_namedClients) {
-        m_namedClients = std::min(2 * m_clients.newest(),
-                                  trace::maxPlannedClients); // seldom, because readers start over
+        // Double the number of named clients, so that the trace is rarely renewed. Each renewal
+        // makes its readers start over.
+        m_namedClients = std::min(2 * m_clients.newest(), trace::maxPlannedClients);
         renewTrace();
     }
     if (!m_cluster.problem()) {
@@ -143,7 +144,7 @@ Instant ProgramRun::due() const
     return ends ? std::min(due, m_phaseEnd) : due;
 }
 
-/// Sends a node its identity, and then the list of its neighbours.
+/// Sends `init` to a node. If the workload needs a topology, that follows after the response.
 void ProgramRun::sendInit(NodeId node)
 {
     json::array names;
@@ -297,7 +298,8 @@ void ProgramRun::injectFault(const sim::Action& action, EventId act)
         if (const auto* restart = std::get_if<sim::Restart>(&part)) {
             sendInit(restart->node);
         }
-        // A node that was paused while it started has had no time to answer.
+        // Restart the setup timeout of a node that was paused while starting, as it could not
+        // respond.
         if (const auto* resume = std::get_if<sim::Resume>(&part);
             resume != nullptr && m_setupRequests.contains(resume->node)) {
             auto& greeting = m_setupRequests.at(resume->node);
@@ -306,7 +308,7 @@ void ProgramRun::injectFault(const sim::Action& action, EventId act)
     }
 }
 
-/// Causes or mends a fault that no line has asked for, and records that as an act.
+/// Injects or repairs a fault that no scenario line requested, and records it as an Act event.
 void ProgramRun::injectNemesisFault(const sim::Action& action)
 {
     const describe::NodeNames names{[this](NodeId id) { return m_cluster.nameOf(id); }, {}};
@@ -315,7 +317,7 @@ void ProgramRun::injectNemesisFault(const sim::Action& action)
                                        trace::actOfNemesis));
 }
 
-/// Ends the requests and all faults, so that the nodes can agree.
+/// Stops the requests and repairs all faults, so that the nodes can converge.
 void ProgramRun::stopRequests()
 {
     m_phase = Phase::Draining;
@@ -339,7 +341,7 @@ void ProgramRun::stopRequests()
     }
 }
 
-/// Enters each phase whose time has come.
+/// Runs the due scenario lines, and moves through the phases of the run as they become due.
 void ProgramRun::advance()
 {
     const auto now = m_journal.activeTime();
@@ -380,7 +382,8 @@ void ProgramRun::record(const Verdict& verdict)
     m_journal.recordVerdict(verdict, static_cast<std::size_t>(rule - rules.begin()));
 }
 
-/// Asked after the run was judged. A line may also expect what is only a remark.
+/// Returns true if the rule that the line expects was violated. It is called after the final
+/// checks. A finding that is only a remark also satisfies a line that names its rule.
 bool ProgramRun::Script::isViolated(const scenario::parser::PlannedLine& line)
 {
     const auto& name = std::get<scenario::parser::Expect>(line.line.statement).query.text;
@@ -440,7 +443,7 @@ void ProgramRun::runChecks()
         });
 }
 
-/// Ends the programs, judges the run, and records the verdict.
+/// Ends the programs, checks the run, and records the verdict.
 void ProgramRun::finish()
 {
     m_phase = Phase::Over;

@@ -10,7 +10,7 @@ namespace {
 
 using scenario::parser::Expect;
 
-/// A plan with the names of all nodes and services, also of those that have not been used.
+/// Returns a plan that names all nodes and services, including services that were never used.
 scenario::parser::Plan namesFor(const ProgramSettings& settings, const trace::RunInfo& about)
 {
     scenario::parser::Plan plan;
@@ -66,7 +66,7 @@ Result<ScenarioCommand> loadOrder(const scenario::parser::Load& load)
     return ScenarioCommand(SetRate{*rate});
 }
 
-/// Why programs cannot have this fault at any time; nullptr if they can.
+/// Returns why hosted programs never support this fault, or nullptr if the fault is supported.
 template <class Fault>
 const char* whyNever(const Fault& fault, const ProgramSettings& settings)
 {
@@ -112,7 +112,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings
             || expect->kind == Expect::Kind::NoWriteErased)) {
         return fail("the workload already checks the history of programs: remove this line");
     }
-    // A query may name a field that no program has shown yet.
+    // Skip actions with a query, because it may name a field that no program has reported yet.
     if (act != nullptr && toText(*act).find('(') == std::string::npos) {
         if (const auto order = scenarioCommandOf(line.statement, settings, about); !order) {
             return order.error();
@@ -172,7 +172,8 @@ Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement& sta
         return fail(why);
     }
     if (std::holds_alternative<scenario::parser::TimerAction>(*act)) {
-        return fail(cardOf(faults::actions::Verb::FireTimer).notInPrograms); // also for `pick`
+        // The reason for FireTimer also applies to `pick`.
+        return fail(cardOf(faults::actions::Verb::FireTimer).notInPrograms);
     }
     if (const auto* load = std::get_if<scenario::parser::Load>(act)) {
         return loadOrder(*load);

@@ -13,23 +13,25 @@ namespace lightcone::real::logs {
 
 namespace {
 
-/// "2 became leader at term 3" could be anybody's sentence.
+/// The min length of a member id that identifies etcd. With a shorter id, as in "2 became leader at
+/// term 3", the line could come from any Raft implementation.
 constexpr std::size_t shortestId = 10;
 
-/// A line without its prefix.
+/// A log line of etcd, split into its parts.
 struct EtcdLine
 {
     std::optional<Timestamp> stamp{};
     std::string_view package{};
     std::string_view text{};
-    std::optional<bool> isFatal{}; ///< nothing: it has no level, as in the journal
-    std::string_view member{}; ///< of a line in JSON, as are the next two
+    std::optional<bool> isFatal{}; ///< unset if the line has no log level, as in the journal
+    std::string_view member{}; ///< `member`, `name` and `cluster` are set only for JSON lines
     std::string_view name{};
     std::string_view cluster{};
-    std::string own{}; ///< takes the place of `text`, if it is not empty
+    std::string own{}; ///< the text with the line's fields; replaces `text` unless empty
 };
 
-/// zap's line. Its fields are put behind the sentence.
+/// Parses a JSON line of zap, etcd's logger. Extra fields are appended to the message as
+/// `key=value`.
 std::optional<EtcdLine> splitEtcdJson(std::string_view text, JsonTree& tree)
 {
     const auto read = tree.read(text);
@@ -58,7 +60,8 @@ std::optional<EtcdLine> splitEtcdJson(std::string_view text, JsonTree& tree)
     return line;
 }
 
-/// Takes "I | ", "raft.go:419: ", "INFO: " and "rafthttp: ", where they are.
+/// Strips the optional prefixes "I | ", "raft.go:419: ", "INFO: " and "rafthttp: " from the text.
+/// Stores the level, the package and the remaining text in `line`.
 void takeEtcdLabels(std::string_view text, EtcdLine& line)
 {
     FormatScanner scan;
@@ -83,8 +86,8 @@ void takeEtcdLabels(std::string_view text, EtcdLine& line)
     line.text = text;
 }
 
-/// Takes the columns of zap's console form: the level, and perhaps a logger and a caller. Pasting
-/// turns their tabs into blanks.
+/// Parses zap's console format: a level, an optional logger name, a caller and the message. Spaces
+/// also separate the columns, because pasting a log turns tabs into spaces.
 bool takeEtcdColumns(std::string_view text, EtcdLine& line)
 {
     const auto column = [&text] { return text.substr(0, text.find_first_of(" \t")); };
@@ -110,7 +113,8 @@ bool takeEtcdColumns(std::string_view text, EtcdLine& line)
     return true;
 }
 
-/// `[stamp] [LEVEL] [caller] ["sentence"] [key=value]`, as programs write that embed the library.
+/// Parses `[timestamp] [LEVEL] [caller] ["message"] [key=value]`. Programs that embed etcd's Raft
+/// library write this format.
 bool takeBracketedColumns(std::string_view text, EtcdLine& line)
 {
     const auto stamp = takePrefix(text, "[") ? takeTimestamp(text) : std::nullopt;
@@ -141,7 +145,7 @@ EtcdLine splitEtcdText(std::string_view text)
     if ((line.stamp = takeTimestamp(rest))) {
         text = withoutIndent(rest);
         if (FormatScanner scan; scan(text, "%s %s[%d]: ") && !containsText(scan.field(1), " ")) {
-            text = scan.rest(); // the journal's prefix, among other text
+            text = scan.rest(); // skips the journal's "host program[pid]: "
         }
     }
     if (!line.stamp || !takeEtcdColumns(text, line)) {
@@ -188,12 +192,13 @@ std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
     if (line.isFatal || parseEtcdRaftLine(line.text)) {
         return line;
     }
-    // The lines of another logger stay, with their time. A time without a date may be prose.
+    // Keep a line of another logger if it has a timestamp with a date. A time without a date may be
+    // just a part of the message.
     if (const auto stamp = line.stamp || given.stamp ? std::nullopt : findTimestamp(text);
         stamp && stamp->since == Timestamp::Origin::Epoch) {
         line.stamp = stamp;
     }
-    // The library's sentence may also stand in the line of another logger.
+    // Another logger may have put its own prefix before the Raft library's message.
     const auto cue = line.text.substr(0, longestPrefix).find(" at term ");
     for (std::size_t at = 1; cue != std::string_view::npos && at < cue; ++at) {
         if (containsText(" :\"", line.text.substr(at - 1, 1))) {
@@ -208,7 +213,8 @@ std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
                                                                             : std::nullopt;
 }
 
-/// The lane says who speaks, and an id would fill the room that the timeline has for the words.
+/// Removes the writer's id from the start of a message. The lane already identifies the writer, and
+/// the id would use up the space for the message in the timeline.
 std::string_view withoutEtcdSubject(std::string_view text, std::string_view subject)
 {
     auto rest = text;
@@ -216,7 +222,7 @@ std::string_view withoutEtcdSubject(std::string_view text, std::string_view subj
     return takePrefix(rest, subject) && takePrefix(rest, " ") ? rest : text;
 }
 
-/// The place of a line among those of a start, from 1; 0 for other lines.
+/// Returns the step of etcd's startup that the line reports, from 1 to 4, or 0 for any other line.
 int stageOfEtcdStart(std::string_view text)
 {
     constexpr std::array<std::pair<std::string_view, int>, 8> stages{
@@ -269,7 +275,8 @@ public:
             stream.stage = stage;
             stream.isStarting = true;
         }
-        // An excerpt may begin within a start.
+        // An excerpt may begin in the middle of a startup, after the lines that stageOfEtcdStart()
+        // knows.
         line.starts = line.starts
             || (stream.stage == 0 && !stream.hasTerm
                 && split->text.starts_with("now serving peer/client/metrics"));
@@ -290,17 +297,18 @@ public:
 private:
     struct Stream
     {
-        int stage = 0; ///< of a start that is under way
-        std::string_view name{}; ///< of the member that is starting
-        bool isStarting = false; ///< until it has published itself
-        bool serves = false; ///< it has done so
+        int stage = 0; ///< the step of the current startup, or 0; see stageOfEtcdStart()
+        std::string_view name{}; ///< the name of the member that is starting
+        bool isStarting = false; ///< true during a startup, until the member begins to serve
+        bool serves = false; ///< true once the member has logged "published" or "ready to serve"
         bool hasTerm = false;
         std::optional<Timestamp> first{};
-        std::string program{}; ///< the journal's name for the writer of the library's lines
-        NodeId member{}; ///< of its newest line that names one
+        std::string program{}; ///< the program that logs Raft's lines, as the journal names it
+        NodeId member{}; ///< the member id in the newest line that has an id
     };
 
-    /// A member that starts logs all earlier changes of the membership again.
+    /// Attaches the clue to the line. Ignores membership changes during a startup, because a
+    /// starting member logs all earlier changes again.
     void readClue(const EtcdClue& read, MemberLine& line, const Stream& stream)
     {
         const bool hasRun = stream.serves
@@ -356,7 +364,8 @@ private:
             stream.isStarting = false;
             stream.serves = true;
         }
-        // Only the version in JSON names the member in this line.
+        // The "published" line has the member's id only in the JSON format. Otherwise, use the last
+        // id of this stream.
         if (line.text.starts_with("published ") && scan(textAfter(line.text, "{Name:"), "%s")) {
             m_log.setName(line.node ? line.node : stream.member,
                           scan.field(0).substr(0, scan.field(0).find('}')));
@@ -383,7 +392,8 @@ private:
         if (facts.term && facts.role != RaftRole::Follower) {
             stream.stage = 0;
         }
-        // Old versions call the sender of any message with a higher term their leader.
+        // Old versions of etcd log the sender of any message with a higher term as their leader.
+        // Ignore that leader unless the message is of a type that only leaders send.
         auto& doubted = m_doubted[line.node];
         if (sentence.arrow == RaftLineMeaning::MessageEvent::Receives && !sentence.ignored) {
             const bool leads = sentence.message == "AppendEntries"
@@ -394,7 +404,8 @@ private:
         }
     }
 
-    /// The library takes its role before it says that it is new.
+    /// Marks the first line of a node's startup. The library logs "became follower" before its
+    /// "newRaft" line, so that earlier line is marked if it exists.
     void markStart(MemberLine& line)
     {
         auto& lines = m_log.lines();

@@ -6,7 +6,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// The beginning of a message of etcd 3.2 to 3.6. A peer is its last `%x`, or the value of `field`.
+/// The beginning of a log message of etcd 3.2 to 3.6, and the clue that the message gives. The
+/// peer's id is the value of `field`, or else the last `%x` in `form`.
 struct EtcdMessage
 {
     std::string_view form;
@@ -25,7 +26,7 @@ constexpr std::array etcdMessages{
     EtcdMessage{"sync duration of ", ElectionClue::SlowDisk},
     EtcdMessage{"leader failed to send out heartbeat on time", ElectionClue::LateHeartbeats},
     EtcdMessage{"failed to send out heartbeat on time", ElectionClue::LateHeartbeats},
-    // The prober complains for a while after a peer is back.
+    // The prober still logs failures for a while after a peer has recovered.
     EtcdMessage{"prober detected unhealthy status", ElectionClue::ProbeFailed, "remote-peer-id"},
     EtcdMessage{"health check for peer %x could not connect", ElectionClue::ProbeFailed},
     EtcdMessage{"lost TCP streaming connection", ElectionClue::Unreachable, "remote-peer-id"},
@@ -51,7 +52,8 @@ constexpr std::array etcdMessages{
     EtcdMessage{"alarm raised alarm=NOSPACE", ElectionClue::Full},
 };
 
-/// The id in ` name=8e9e05c5`, or in `"name": "8e9e05c5"` of the console form.
+/// Returns the member id in a field such as ` name=8e9e05c5`, or `"name": "8e9e05c5"` in zap's
+/// console format.
 std::string_view etcdIdIn(std::string_view text, std::string_view name)
 {
     auto value = textAfter(text, name);

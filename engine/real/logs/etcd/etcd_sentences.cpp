@@ -11,7 +11,8 @@ namespace {
 
 using analysis::checkers::raft::Action;
 
-/// "MsgVote", "MsgPreVoteResp", or "vote" in old versions.
+/// Returns true for vote messages such as "MsgVote" and "MsgPreVoteResp". Old versions write
+/// "vote".
 bool isEtcdVote(std::string_view type)
 {
     return type == "vote" || type.starts_with("MsgVote") || type.starts_with("MsgPreVote");
@@ -34,7 +35,8 @@ std::string whyEtcdRefused(const EtcdRaftLine& read)
                                     : "it had voted for another";
 }
 
-/// What follows "[logterm: 2, index: 8, vote: 0] ". The term is always the voter's own.
+/// Parses a voter's decision, which follows "[logterm: 2, index: 8, vote: 0] " in the line. The
+/// logged term is always the voter's own term.
 bool readEtcdAnswer(std::string_view text, EtcdRaftLine& read)
 {
     FormatScanner scan;
@@ -70,7 +72,8 @@ bool readEtcdAnswer(std::string_view text, EtcdRaftLine& read)
     return true;
 }
 
-/// What follows "[term: 3] ".
+/// Parses a line about a received message with a higher or lower term. `text` is the part after
+/// "[term: 3] ".
 bool readEtcdOtherTerm(std::string_view text, EtcdRaftLine& read)
 {
     FormatScanner scan;
@@ -97,7 +100,7 @@ bool readEtcdOtherTerm(std::string_view text, EtcdRaftLine& read)
     return true;
 }
 
-/// The lines of a candidate.
+/// Parses a candidate's line: the start of an election, a sent vote request or a received vote.
 bool readEtcdCampaign(std::string_view text, EtcdRaftLine& read)
 {
     FormatScanner scan;

@@ -10,7 +10,7 @@ namespace lightcone::real::logs {
 
 namespace {
 
-/// The event of a line; none if it has none.
+/// Returns the trace event in a JSON line, or an empty value if the line has no valid event.
 Json etcdTraceEventIn(const Result<Json>& line)
 {
     const auto event = !line || !line->isComplete() ? Json()
@@ -89,7 +89,7 @@ private:
                                           : RaftRole::Unknown;
     }
 
-    /// "n1 n2 n3", and during joint consensus "n1 n2 n4 and n1 n2 n3".
+    /// Formats the voters as "n1 n2 n3", or during joint consensus as "n1 n2 n4 and n1 n2 n3".
     static std::string votersOf(Json configuration)
     {
         std::string text;
@@ -131,7 +131,8 @@ private:
             : m_builder.content(name, {term});
     }
 
-    /// Messages have no id, so equal ones are paired in their order.
+    /// Adds the send or receipt of a message. Messages have no id, so identical messages are paired
+    /// in FIFO order.
     EventRef readMessage(Json message, bool sends, const EventLine& line, RaftFacts& facts)
     {
         const auto peer = laneOf(message[sends ? "to" : "from"]);

@@ -55,7 +55,7 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
     }
 }
 
-/// Reads one export, which may be an excerpt of its run.
+/// Reads one JSON export, which may contain only a part of the exported run.
 class ExportedReader
 {
 public:
@@ -104,7 +104,8 @@ private:
         return lane = lane ? lane : m_builder.client(name.text());
     }
 
-    /// The export has no types. What is nested stays JSON, as a text.
+    /// Converts the event's payload to fields. An export has no type information, so a nested value
+    /// is kept as JSON text.
     ContentId contentOf(Json event)
     {
         if (!event["what"]) {
@@ -153,7 +154,8 @@ private:
         return mark;
     }
 
-    /// An event that has only words here: timers and the like are not on the card.
+    /// Adds the event as a plain text note. For example, a timer event cannot keep its kind,
+    /// because the imported run's card declares no timers.
     EventRef addAsNote(Kind kind, Json event, EventLine line)
     {
         const auto words = kind == Kind::Timer
@@ -188,7 +190,8 @@ private:
             } else {
                 m_builder.addNotChecked(cause, rule, line.text);
             }
-            return cause; // A verdict stands beside the lanes, so nothing follows from it.
+            // A verdict belongs to no lane, so it cannot be the cause of a later event.
+            return cause;
         }
         if (kind == Kind::Request && line.node && event["what"]) {
             eventRef = m_builder.request(line, peer, contentOf(event));
@@ -208,7 +211,7 @@ private:
 
     RunBuilder& m_builder;
     std::map<std::string, NodeId> m_lanes;
-    std::map<std::uint64_t, EventRef> m_marks; ///< by the events' numbers
+    std::map<std::uint64_t, EventRef> m_marks; ///< keyed by the event's number in the export
     std::map<std::string_view, RequestId> m_requests;
 };
 

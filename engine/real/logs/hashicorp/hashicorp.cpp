@@ -15,16 +15,17 @@ namespace lightcone::real::logs {
 
 namespace {
 
-/// A line without its prefix.
+/// A log line of a program that uses hashicorp/raft, split into its parts.
 struct HashicorpLine
 {
     std::optional<Timestamp> stamp{};
     std::string_view module{};
     std::string_view text{};
 
-    std::string own{}; ///< takes the place of `text`, if it is not empty
+    std::string own{}; ///< the text built from a JSON line; replaces `text` unless empty
 
-    /// A program may give the library's logger any name.
+    /// Returns true if the line comes from the Raft library. A program may give the library's
+    /// logger any name, so typical messages count too.
     [[nodiscard]] bool showsRaft() const
     {
         const std::string_view message = own.empty() ? text : own;
@@ -34,7 +35,7 @@ struct HashicorpLine
     }
 };
 
-/// Writes a line in JSON as the text form has it.
+/// Parses a JSON line, and rebuilds its message as the text format would print it.
 std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree& tree)
 {
     const auto read = tree.read(text);
@@ -104,7 +105,8 @@ std::size_t beginningOfHashicorpLine(std::string_view text)
     return json != std::string_view::npos ? json : 0;
 }
 
-/// By the journal's unit, or by the module. Empty if the line does not tell.
+/// Returns "Nomad", "Consul" or "Vault", according to the journal's program name or else the
+/// logger's module. Returns an empty string if neither identifies the product.
 std::string_view hashicorpProduct(std::string_view program, std::string_view module)
 {
     constexpr std::array<std::pair<std::string_view, std::string_view>, 6> beginnings{
@@ -114,7 +116,7 @@ std::string_view hashicorpProduct(std::string_view program, std::string_view mod
          {"agent.server", "Consul"},
          {"storage.raft", "Vault"},
          {"core.cluster", "Vault"}}};
-    // Nomad has modules that are named after the other two.
+    // Nomad has modules whose names begin with "consul" and "vault", so these prove nothing.
     const bool isOwn = !module.starts_with("consul") && !module.starts_with("vault");
     for (const auto name : {program, isOwn ? module : std::string_view()}) {
         for (const auto& [beginning, product] : beginnings) {
@@ -126,7 +128,7 @@ std::string_view hashicorpProduct(std::string_view program, std::string_view mod
     return {};
 }
 
-/// "term=3", or "in term 3" in old versions.
+/// Returns the term in "term=3", or in "in term 3" as old versions write it.
 std::optional<std::uint64_t> hashicorpTerm(std::string_view text)
 {
     FormatScanner scan;
@@ -190,14 +192,15 @@ public:
 private:
     struct Stream
     {
-        bool joins = false; ///< the next member that joins the gossip is this one
-        std::optional<std::uint64_t> campaignTerm{}; ///< the term of its last campaign
+        bool joins = false; ///< true if the next logged gossip join is the writer's own
+        std::optional<std::uint64_t> campaignTerm{}; ///< the term of the writer's last campaign
         std::uint32_t block = 0;
-        NodeId own{}; ///< the member that writes it
-        NodeId gossipName{}; ///< of that member, until a line has its address
+        NodeId own{}; ///< the member that writes this stream
+        NodeId gossipName{}; ///< the writer's gossip name, until a line gives its address
     };
 
-    /// Reads a line of systemd about the unit of a program that has logged for the library.
+    /// Reads a line in which systemd reports a change of a unit. Accepts only units of programs
+    /// that have logged lines of the Raft library.
     bool readUnitChange(const TextLine& given, MemberLine& line)
     {
         const auto change = unitChangeIn(given);
@@ -225,7 +228,8 @@ private:
             m_log.merge(m_log.member(id), stream.own);
             return false;
         }
-        // The gossip names a server in a way that only other lines link to its address.
+        // Gossip lines call a server by its name. They are usable only if another line has linked
+        // that name to the server's address.
         if (auto name = textAfter(text, "ew leader elected: "); !name.empty()) {
             takePrefix(name, "payload=");
             const auto leader = m_log.aliased(name.substr(0, name.find(' ')));
@@ -243,7 +247,8 @@ private:
         return clue != ElectionClue::None;
     }
 
-    /// It names the leader that it has missed; old versions do not, and an empty name is nobody.
+    /// Reads a heartbeat timeout, and the last leader that the line names. Old versions name no
+    /// leader. An empty name means that the node had no leader, so no heartbeat was missed.
     void readTimeout(std::string_view text, RaftFacts& facts)
     {
         FormatScanner scan;
@@ -257,7 +262,8 @@ private:
         }
     }
 
-    /// The library names a member by its address or by its id, and the program by a name.
+    /// Links the names that the line gives to one member. The library calls a member by its address
+    /// or its id, and the program calls the member by a node name.
     void readNames(MemberLine& line, Stream& stream)
     {
         FormatScanner scan;
@@ -299,7 +305,9 @@ private:
         } else if (text.starts_with("adding server: ")) {
             callServer(hashicorpField(text, "name"), hashicorpField(text, "addr"));
         }
-        stream.joins = stream.joins && !line.node; // JSON does not print the node's address.
+        // Identify the writer by its gossip join only if no line gives its address, as in the JSON
+        // format.
+        stream.joins = stream.joins && !line.node;
         if (stream.joins && scan(textAfter(text, "EventMemberJoin: "), "%s ")) {
             stream.joins = false;
             line.node = stream.gossipName = m_log.member(scan.field(0));
@@ -319,7 +327,8 @@ private:
             facts.role = RaftRole::Follower;
             facts.leader = m_log.member(leader);
         } else if (containsText(m_lower, "entering candidate state")) {
-            // It names the term that it wants, which a pre-vote does not begin yet.
+            // The line has the term that the node campaigns for. During a pre-vote, the node is
+            // still in the previous term.
             const bool asksFirst = m_preVotes && term > 0U;
             facts.role = asksFirst ? RaftRole::PreCandidate : RaftRole::Candidate;
             facts.term = asksFirst ? std::optional(term.value_or(1) - 1) : term;
@@ -327,7 +336,8 @@ private:
             facts.ballot = stream.campaignTerm = term;
         } else if (m_lower.starts_with("pre-vote successful")) {
             facts.role = RaftRole::Candidate;
-            // The line has the term of an answer, which may be lower.
+            // The line has the term of a pre-vote response, which may be lower than the campaign's
+            // term.
             facts.term = stream.campaignTerm == term ? term : std::nullopt;
         } else if (m_lower.starts_with("election won")) {
             facts.role = RaftRole::Leader;
@@ -349,7 +359,8 @@ private:
             facts.action = analysis::checkers::raft::Action::RequestVote;
             sentence.arrow = RaftLineMeaning::MessageEvent::SendsVoteRequest;
         } else if (m_lower.starts_with("vote granted") || m_lower.starts_with("pre-vote granted")) {
-            // "pre-vote denied" is also logged for a member that could not be reached.
+            // Only grants are read, because "pre-vote denied" is also logged for an unreachable
+            // member.
             facts.action = analysis::checkers::raft::Action::ReceiveGrant;
             sentence.arrow = RaftLineMeaning::MessageEvent::ReceivesVote;
         } else if (containsText(m_lower, "reached, starting election")

@@ -32,7 +32,8 @@ constexpr std::array<std::pair<std::string_view, ElectionClue>, 22> hashicorpMes
     {"failed to append to logs", ElectionClue::Full},
 }};
 
-/// "{Voter ID ADDRESS}", "peer=ADDRESS", or "… to ADDRESS: error" in old versions.
+/// Returns the peer's address in "{Voter ID ADDRESS}" or "peer=ADDRESS". Old versions write "… to
+/// ADDRESS: error".
 std::string_view hashicorpPeer(std::string_view text)
 {
     FormatScanner scan;

@@ -19,7 +19,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::size_t bytesThatTell = 4096; ///< whether a file is text, and in which encoding
+/// The number of leading bytes that decide whether a file is text, and in which encoding.
+constexpr std::size_t bytesThatTell = 4096;
 constexpr std::string_view gzipMark = "\x1f\x8b";
 
 Error tooManyBytes(const std::string& name)
@@ -27,7 +28,8 @@ Error tooManyBytes(const std::string& name)
     return Error{"expected at most 1 GiB of logs in total, uncompressed", name};
 }
 
-/// Unpacks all members of a gzip file, as far as they are whole.
+/// Decompresses all concatenated members of a gzip file. A damaged file is read up to the damage,
+/// and marked as truncated.
 Result<void> unpackGzip(InputFile& input, std::uint64_t room)
 {
     z_stream stream{};
@@ -69,7 +71,8 @@ TextEncoding encodingOf(std::string_view bytes)
         return bytes.front() == '\xff' ? TextEncoding::Little16 : TextEncoding::Big16;
     }
     bytes = bytes.substr(0, bytesThatTell);
-    std::array<std::size_t, 2> letters{}; // of ASCII, if the low byte is the first, or the second
+    // Counts the ASCII characters if the bytes are read as UTF-16LE ([0]) and as UTF-16BE ([1]).
+    std::array<std::size_t, 2> letters{};
     for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
         letters[0] += bytes[at] >= '\t' && bytes[at + 1] == 0 ? 1 : 0;
         letters[1] += bytes[at + 1] >= '\t' && bytes[at] == 0 ? 1 : 0;
@@ -110,7 +113,8 @@ std::string fromUtf16(std::string_view bytes, TextEncoding encoding)
     return text;
 }
 
-/// Zeros do not count: a machine that lost power leaves runs of them in its logs.
+/// Returns true if the bytes have a known binary format or many control characters. Zero bytes do
+/// not count, because a power loss can leave runs of zeros in a text log.
 bool looksBinary(std::string_view bytes)
 {
     bytes = bytes.substr(0, bytesThatTell);
@@ -122,11 +126,12 @@ bool looksBinary(std::string_view bytes)
             && static_cast<std::size_t>(controls) * 25 > bytes.size());
 }
 
-/// The length of a terminal's escape sequence. It never includes a line's end.
+/// Returns the length of the terminal escape sequence at the start of `text`. The length never
+/// includes a newline.
 std::size_t escapeLength(std::string_view text)
 {
     std::size_t at = 2;
-    if (text.starts_with("\x1b]")) { // a title or a link, up to a bell or the next escape
+    if (text.starts_with("\x1b]")) { // OSC: a title or link, ended by BEL or ESC
         at = std::min(text.find_first_of("\a\x1b\n", at), text.size());
         return at + (text.substr(at).starts_with('\a') ? 1 : 0);
     }
@@ -138,14 +143,15 @@ std::size_t escapeLength(std::string_view text)
     return at < text.size() && text[at] >= '0' ? at + 1 : at;
 }
 
-/// The length of the beginning that needs no cleaning.
+/// Returns the length of the prefix that is plain ASCII without NUL, CR or ESC.
 std::size_t cleanLength(std::string_view text)
 {
     constexpr std::uint64_t ones = 0x0101010101010101;
     std::size_t at = 0;
     for (std::uint64_t word = 0; at + sizeof word <= text.size(); at += sizeof word) {
         std::memcpy(&word, text.data() + at, sizeof word);
-        // A byte that is not ASCII has its top bit, and a zero gets it by the subtraction.
+        // Test 8 bytes at once. A non-ASCII byte has its top bit set. The XOR turns CR and ESC into
+        // zero, and subtracting 1 sets the top bit of a zero byte.
         if (((word | (word - ones) | ((word ^ ones * '\r') - ones) | ((word ^ ones * 0x1b) - ones))
              & ones * 0x80)
             != 0) {
@@ -176,8 +182,8 @@ void cleanText(std::string& bytes)
         } else if (rest.front() == '\r' || rest.front() == '\0') {
             text += returnEndsLines && rest.front() == '\r' ? "\n" : "";
         } else if (length = describe::utf8Length(rest); length == 0) {
-            appendCodePoint(text, static_cast<std::uint8_t>(rest.front())); // as Latin-1
-        } else if (!rest.starts_with("\xef\xbb\xbf")) { // joined files have several such marks
+            appendCodePoint(text, static_cast<std::uint8_t>(rest.front())); // assume Latin-1
+        } else if (!rest.starts_with("\xef\xbb\xbf")) { // drops byte order marks (BOMs)
             text += rest.substr(0, length);
         }
         rest.remove_prefix(std::max<std::size_t>(length, 1));
@@ -273,7 +279,8 @@ Result<std::vector<FoundFile>> findFiles(const std::vector<std::string>& paths)
     return files;
 }
 
-/// Of a binary file it reads only the beginning. goesOn() is told each piece's size.
+/// Reads the file, or only its beginning if it is binary. Calls goesOn() with the size of each
+/// chunk, and fails as cancelled if that call returns false.
 Result<std::string> bytesOfFile(const FoundFile& file, std::uint64_t room,
                                 const std::function<bool(std::size_t)>& goesOn)
 {
@@ -307,8 +314,8 @@ Result<std::string> bytesOfFile(const FoundFile& file, std::uint64_t room,
     return {boost::system::in_place_value, std::move(bytes)};
 }
 
-/// `isContinued` is true if the joiner goes on to the file that a rotation has begun after this
-/// one.
+/// Decompresses the bytes, converts them to UTF-8 and cleans the text. `isContinued` is true if the
+/// joiner will next get the file that continues this log after a rotation.
 Result<InputFile> decodeInput(std::string name, std::string bytes, std::uint64_t room,
                               CriLineJoiner& joiner, bool isContinued)
 {
@@ -330,9 +337,10 @@ Result<InputFile> decodeInput(std::string name, std::string bytes, std::uint64_t
     if (const auto encoding = encodingOf(input.text); encoding != TextEncoding::Bytes) {
         input.text = fromUtf16(input.text, encoding);
     }
-    // A runtime splits at any byte, even within a character, so the join comes first.
+    // Join split lines before cleaning, because a container runtime may split a line in the middle
+    // of a UTF-8 character.
     joinCriLines(input.text, joiner);
-    // Half a line is left out, because "term 1" may have been "term 13".
+    // Drop a line whose last piece is missing, because "term 1" may be the start of "term 13".
     if ((!isContinued || input.isTruncated) && std::exchange(joiner, {}).pendingBytes() > 0) {
         input.remarks.push_back(
             fmt::format("A split line of {} lacks its last piece, and is left out.", input.name));

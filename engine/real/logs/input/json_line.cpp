@@ -19,7 +19,7 @@ public:
     bool whole() { return take('{') && members('}', 1) && (peek(), m_at == m_text.size()); }
 
 private:
-    /// The next character that is not blank; 0 at the end.
+    /// Skips blanks and returns the next character, or 0 at the end of the text.
     char peek()
     {
         while (m_at < m_text.size() && (m_text[m_at] == ' ' || m_text[m_at] == '\t')) {

@@ -30,8 +30,9 @@ bool isOfServiceName(char letter)
     return ascii::isAlnum(letter) || letter == '-' || letter == '_' || letter == '.';
 }
 
-/// Compose also allows capitals and a leading digit, but so do levels, times and request ids. Such
-/// a name needs the number of its replica and the padding that Compose adds: "2pc-1  |".
+/// Returns true if `name` can be a container name in the prefix of Docker Compose. Compose allows
+/// capitals and a leading digit, but log levels, times and request ids have those too. Such a name
+/// must therefore end with a replica number and have Compose's padding: "2pc-1  |".
 bool isComposeName(std::string_view name, std::size_t padding)
 {
     constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
@@ -47,7 +48,7 @@ bool takeHostPrefix(TextLine& line, bool hasProcessId)
 {
     auto rest = line.text;
     const auto stamp = takeTimestamp(rest);
-    // The journal writes "Apr 29 …", or ISO's form with a zone.
+    // The journal writes either "Apr 29 …" or an ISO 8601 timestamp with a zone.
     const auto written = line.text.substr(0, line.text.size() - rest.size());
     if (!stamp || !rest.starts_with(' ') || written.size() < 15
         || (written.front() < 'A' && written[10] != 'T')) {
@@ -100,7 +101,8 @@ bool takeComposePrefix(TextLine& line)
     return true;
 }
 
-/// Compose may put the project's name before the name that the prefixes in `head` have.
+/// Returns the container's name as the line prefixes in `head` spell it. Compose's exit message may
+/// add the project's name, as in "shop-db-1" for the prefix "db-1 |".
 std::string_view containerInPrefixes(std::string_view name, std::string_view head)
 {
     for (auto rest = name;;) {
@@ -120,7 +122,7 @@ std::string_view containerInPrefixes(std::string_view name, std::string_view hea
     }
 }
 
-/// Reads "db-1 exited with code 137".
+/// Parses Compose's message "db-1 exited with code 137".
 void takeComposeExit(TextLine& line, std::string_view input)
 {
     constexpr std::string_view words = " exited with code ";
@@ -165,7 +167,7 @@ bool takeContainerStamp(TextLine& line)
     return true;
 }
 
-/// Returns the kinds that it has taken.
+/// Strips the prefixes in the bit mask `kinds` from the line. Returns the mask of those it found.
 unsigned takePrefixes(TextLine& line, unsigned kinds)
 {
     unsigned taken = 0;
@@ -182,7 +184,7 @@ unsigned takePrefixes(TextLine& line, unsigned kinds)
     return taken;
 }
 
-/// "logs/etcd-1.log:" and "etcd-1.log:57:".
+/// Strips a prefix that grep adds, such as "logs/etcd-1.log:" or "etcd-1.log:57:".
 void takeGrepPrefix(TextLine& line)
 {
     constexpr std::array<std::string_view, 3> endings{".log", ".txt", ".out"};
@@ -236,13 +238,14 @@ LineIterator::LineIterator(std::string_view text)
     std::size_t composed = 0;
     unsigned found = 0;
     for (TextLine line; lines < linesForPrefixes && next(line); ++lines) {
-        // Without a process id, the prefix looks like "INFO raft:". A line of systemd settles it.
+        // A syslog prefix has no process id, so it looks like "INFO raft:" after a timestamp.
+        // Accept this kind of prefix only if a line of systemd has it.
         const bool isOfSystemd = line.text.find(" systemd: ") != noPosition;
         const auto taken = takePrefixes(line, isOfSystemd ? ~0U : ~syslogPrefix);
         found |= taken;
         composed += (taken & composePrefix) != 0 ? 1 : 0;
     }
-    // Other lines can look like those of docker compose by chance.
+    // A line can look like Docker Compose's output by chance, so require a third of the lines.
     m_prefixes = composed * 3 >= lines ? found : found & ~composePrefix;
     m_offset = 0;
     m_number = 0;
@@ -295,7 +298,8 @@ TextLine stripWrappers(TextLine line, std::string& room)
 
 std::string_view skipBanner(std::string_view text)
 {
-    constexpr std::size_t longestBanner = 60; // in lines, unless the rest of the text is longer
+    // The max number of lines in a banner, unless the banner ends in the first half of the text.
+    constexpr std::size_t longestBanner = 60;
     constexpr std::size_t minStamped = 3;
     constexpr std::array<std::string_view, 6> ofLog{"eader", "EADER", "andidate",
                                                     "erm ",  "Test",  "{\""};
@@ -313,7 +317,7 @@ std::string_view skipBanner(std::string_view text)
             end = lines.offset();
         }
     }
-    // A short log may end after two lines with timestamps.
+    // Two lines with timestamps suffice if the log ends after them.
     return text.substr(stamped > 1 ? end : 0);
 }
 
@@ -405,7 +409,8 @@ bool isContinuationLine(std::string_view text)
     if (std::ranges::any_of(beginnings, [&](auto each) { return text.starts_with(each); })) {
         return true;
     }
-    // A call in Go's trace, "main.(*Raft).tick(0xc000, …)", or the name of an exception.
+    // Accept a frame of a Go stack trace, such as "main.(*Raft).tick(0xc000, …)", or the name of an
+    // exception.
     const auto word = text.substr(0, text.find_first_of(" :"));
     const auto call = word.find('(');
     return (call != noPosition && text.ends_with(')')

@@ -38,7 +38,7 @@ bool isWrittenByRuntime(const InputFile& input)
 {
     LineIterator lines(input.text);
     TextLine line;
-    // A copy may begin in the middle of a line.
+    // Try two lines, because a copy of a log may begin in the middle of a line.
     for (int i = 0; i < 2 && lines.next(line); ++i) {
         if (parseCriRecord(line.whole) || line.whole.starts_with(R"({"log":)")) {
             return true;
@@ -47,8 +47,10 @@ bool isWrittenByRuntime(const InputFile& input)
     return false;
 }
 
-/// The kubelet writes NAMESPACE_POD_UID/CONTAINER/RESTARTS.log, and links to that file from
-/// POD_NAMESPACE_CONTAINER-ID.log. The path alone is no proof: my_first_run/logs/0.log is node 0.
+/// Returns the pod and container of a kubelet log file. The kubelet writes
+/// NAMESPACE_POD_UID/CONTAINER/RESTARTS.log, and links to that file from
+/// POD_NAMESPACE_CONTAINER-ID.log. The content must also come from a container runtime, because a
+/// path such as my_first_run/logs/0.log fits by chance.
 std::optional<PodContainer> podContainerOf(const InputFile& input)
 {
     constexpr std::size_t idLength = 64;
@@ -74,8 +76,9 @@ std::optional<PodContainer> podContainerOf(const InputFile& input)
                  : std::nullopt;
 }
 
-/// Names the files of the kubelet "pod", or as much of "container@namespace/pod" as tells them
-/// apart. The pod comes last, because lines refer to a node by the number that ends its name.
+/// Names the node of each kubelet log file after its pod. If that is ambiguous, adds the container
+/// or namespace: "container@namespace/pod". The pod comes last, because log lines refer to a node
+/// by the number at the end of its name.
 void nameByPods(std::span<const InputFile> inputs, std::vector<std::string>& nodes)
 {
     std::map<std::size_t, PodContainer> files;
@@ -93,7 +96,7 @@ void nameByPods(std::span<const InputFile> inputs, std::vector<std::string>& nod
     }
 }
 
-/// Returns "raft" for raft.log.2 and raft.txt. The ending of raft.n1 is no extension.
+/// Returns "raft" for raft.log.2 and raft.txt. For raft.n1, returns the whole name.
 std::string stemOfLog(std::string_view file)
 {
     const auto rotated = file.find(".log");
@@ -107,8 +110,8 @@ std::string stemOfLog(std::string_view file)
 /// The names in a folder's path, from the innermost to the outermost.
 using FolderNames = std::vector<std::string>;
 
-/// Returns the folder of each file. logrotate's `olddir` moves n1.log to old/n1.log.1, so a rotated
-/// file counts as a file of the parent folder if only that folder has the current log.
+/// Returns the folder of each file. logrotate's `olddir` moves n1.log to old/n1.log.1. A rotated
+/// file therefore counts as a file of the parent folder if the current log exists only there.
 std::vector<FolderNames> foldersOfLogs(std::span<const InputFile> inputs)
 {
     std::vector<std::filesystem::path> paths;
@@ -133,10 +136,11 @@ std::vector<FolderNames> foldersOfLogs(std::span<const InputFile> inputs)
     return folders;
 }
 
-/// Returns the innermost names that tell several folders apart: "a" and "b" for a/logs and b/logs.
+/// Labels each folder with the innermost path components that tell the folders apart. For example,
+/// a/logs and b/logs get "a" and "b".
 std::map<FolderNames, std::string> labelsOfFolders(const std::set<FolderNames>& folders)
 {
-    // The set is sorted, so all folders share the names that the first and the last one share.
+    // The set is sorted, so the common prefix of its first and last entry is common to all entries.
     const auto& first = *folders.begin();
     const auto shared = static_cast<std::size_t>(std::ranges::mismatch(first, *folders.rbegin()).in1
                                                  - first.begin());
@@ -155,7 +159,8 @@ std::map<FolderNames, std::string> labelsOfFolders(const std::set<FolderNames>& 
     return labels;
 }
 
-/// Names the files that have no node yet by their stems, and by their folders if stems repeat.
+/// Names the node of each file that has no node yet. The name is the file's stem, or includes the
+/// folder if several folders have that stem.
 void nameByStems(std::span<const InputFile> inputs, std::vector<std::string>& nodes)
 {
     const auto folders = foldersOfLogs(inputs);

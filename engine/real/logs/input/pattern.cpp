@@ -17,7 +17,7 @@ constexpr std::size_t maxPatternMemory = 512 << 10;
 constexpr std::size_t longestPattern = 8192;
 constexpr std::size_t maxKeptPatterns = 512;
 
-/// Patterns of ASCII search bytes, which is quicker.
+/// Returns true if the pattern needs UTF-8 mode. Other patterns match bytes, which is faster.
 bool needsCharacters(std::string_view pattern)
 {
     return std::ranges::any_of(pattern, [](char letter) { return (letter & 0x80) != 0; })
@@ -53,7 +53,7 @@ struct FreeWith
     }
 };
 
-/// It does not change, so patterns of any thread can share it.
+/// A compiled pattern. It is immutable, so Pattern objects on any thread can share it.
 struct PatternCode
 {
     std::unique_ptr<pcre2_code, FreeWith<pcre2_code_free>> code;
@@ -63,7 +63,8 @@ struct PatternCode
 
 namespace {
 
-/// Recognition and inference read the same lines many times, by nearly the same patterns.
+/// Compiles the pattern, or returns it from a per-thread cache. Format detection and inference
+/// compile mostly the same patterns many times.
 Result<std::shared_ptr<const PatternCode>> codeOfPattern(const std::string& source,
                                                          Pattern::Anchors ends)
 {
@@ -112,7 +113,7 @@ struct Pattern::Compiled
     std::unique_ptr<pcre2_match_context, FreeWith<pcre2_match_context_free>> context;
     const PCRE2_SIZE* offsets = nullptr;
     const char* subject = nullptr;
-    unsigned matched = 0; ///< the groups from this number on took no part
+    unsigned matched = 0; ///< groups with this number or a higher one did not match
     std::size_t abortedSearches = 0;
 };
 
@@ -130,7 +131,8 @@ Result<Pattern> Pattern::compile(std::string_view text, Anchors ends)
     if (text.size() > longestPattern) {
         return fail("expected a pattern of at most 8,192 bytes", 0, 1);
     }
-    // With these a pattern could change its own limits, or how the text is read.
+    // Reject PCRE2's "(*…)" directives, with which a pattern could change its own limits or how the
+    // text is decoded.
     for (auto at = text.find("(*"); at != std::string_view::npos; at = text.find("(*", at + 1)) {
         if (at == 0 || text[at - 1] != '\\') {
             return fail("expected a pattern without '(*'", 0, at + 1);

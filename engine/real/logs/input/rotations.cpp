@@ -11,7 +11,7 @@ namespace {
 
 struct RotatedName
 {
-    std::string_view log; ///< the path before the rotation
+    std::string_view log; ///< the log's path before it was rotated
     std::string_view date{};
     int number = 0;
     std::size_t index = 0;

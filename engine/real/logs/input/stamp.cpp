@@ -7,7 +7,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Reads the parts of a stamp from the left. A part that is not there leaves the text as it was.
+/// Parses the parts of a timestamp from left to right. A call that does not find its part consumes
+/// no text.
 class TimestampParser
 {
 public:
@@ -23,7 +24,7 @@ public:
         return found;
     }
 
-    /// The character that was taken; 0 if none.
+    /// Consumes and returns the next character if it is one of `letters`. Returns 0 otherwise.
     char takeOneOf(std::string_view letters)
     {
         if (rest.empty() || letters.find(rest.front()) == std::string_view::npos) {
@@ -66,7 +67,8 @@ public:
         return found != names.end() && take(*found);
     }
 
-    /// Adds the digits behind a point, which are parts of the stamp's grain.
+    /// Parses the digits after a decimal point. Adds the fraction to the timestamp, and refines the
+    /// timestamp's resolution to match.
     void fraction(Timestamp& stamp, std::string_view points)
     {
         if (digits(1) == 0 || takeOneOf(points) == 0) {
@@ -87,14 +89,14 @@ public:
 
 struct StampDate
 {
-    int year = 0; ///< 0: the stamp has none
+    int year = 0; ///< 0 if the timestamp has no year
     int month = 0;
     int day = 0;
 };
 
 bool takeNumericDate(TimestampParser& reader, StampDate& date)
 {
-    if (reader.digits() == 6 && reader.rest.substr(6).starts_with(' ')) { // CockroachDB's 260429
+    if (reader.digits() == 6 && reader.rest.substr(6).starts_with(' ')) { // CockroachDB: YYMMDD
         reader.number(2, 2, date.year);
         date.year += 2000;
         return reader.number(2, 2, date.month) && reader.number(2, 2, date.day);
@@ -102,7 +104,7 @@ bool takeNumericDate(TimestampParser& reader, StampDate& date)
     if (reader.digits() == 4) {
         reader.number(4, 4, date.year);
         const char between = reader.takeOneOf("-/.");
-        if (between == 0) { // glog's 0429
+        if (between == 0) { // MMDD, as glog writes it
             date = {0, date.year / 100, date.year % 100};
             return true;
         }
@@ -119,7 +121,7 @@ bool takeNumericDate(TimestampParser& reader, StampDate& date)
         return false;
     }
     if (!named && between == '/' && date.day <= 12) {
-        std::swap(date.day, date.month); // the American order
+        std::swap(date.day, date.month); // assume MM/DD/YYYY
     }
     return date.year != 0;
 }
@@ -163,7 +165,7 @@ std::optional<Timestamp> takeTimeOfDay(TimestampParser& reader)
     return stamp;
 }
 
-/// How far the zone is ahead of UTC, in Quarters.
+/// Parses a time zone, and returns its offset from UTC in quarter hours.
 std::optional<std::int8_t> takeZone(TimestampParser& reader)
 {
     if (reader.take("Z")) {
@@ -190,7 +192,8 @@ Duration guessedUnit(std::uint64_t whole, bool hasFraction)
     return hasFraction ? std::chrono::seconds(1) : std::chrono::milliseconds(1);
 }
 
-/// The unit with which the number is a time between 2001 and 2096; zero if there is none.
+/// Returns the unit in which the number is a Unix time between 2001 and 2096, or zero if no unit
+/// fits.
 Duration epochUnit(std::uint64_t whole)
 {
     for (std::uint64_t unit = 1; unit <= 1'000'000'000; unit *= 1000) {
@@ -295,7 +298,7 @@ std::optional<Timestamp> parseTimestamp(std::string_view text, Duration unit)
     if (stamp) {
         return text.empty() || text == " UTC" || text == " GMT" ? stamp : std::nullopt;
     }
-    const auto duration = parseDuration(text); // 12.5ms
+    const auto duration = parseDuration(text); // for example "12.5ms"
     return duration && *duration >= Duration{} && *duration < latestStamp
         ? std::optional(Timestamp{*duration})
         : std::nullopt;

@@ -9,7 +9,7 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Returns true for "mongodb" and "mongod", and for "redis" and "redis-server".
+/// Returns true for pairs such as "mongodb" and "mongod", or "redis" and "redis-server".
 bool areSpellingsOfOneName(std::string_view one, std::string_view other)
 {
     constexpr std::array<std::string_view, 7> suffixes{"",        "d",       "b",    "ql",
@@ -45,8 +45,8 @@ std::optional<UnitChange> unitChangeIn(const TextLine& line)
     if (!isSystemdLine(line)) {
         return std::nullopt;
     }
-    // The lines of a job name the unit, its description, or both. Other kinds of units than
-    // services, and the sessions of users, are left out.
+    // systemd's lines about starting and stopping name the unit, its description, or both. The
+    // pattern excludes user sessions and units that are not services.
     thread_local auto job =
         Pattern::compile(
             R"(^(?<verb>Starting|Started|Stopping|Stopped|Failed to start) )"
@@ -54,7 +54,8 @@ std::optional<UnitChange> unitChangeIn(const TextLine& line)
             R"((?:(?<unit>\S+\.service)(?: - )?)?(?<description>.{0,200}?)\.*\s*$)",
             Pattern::Anchors::Text)
             .value();
-    // A program that exits on SIGTERM or SIGINT may do so with 128 plus the signal's number.
+    // Exit codes 130 and 143 are not failures: a program that handles SIGINT or SIGTERM may exit
+    // with 128 plus the signal's number.
     thread_local auto ending =
         Pattern::compile(
             R"(^(?!user[@-])(?<unit>\S+\.service): (?:Deactivated successfully|Succeeded|)"

@@ -22,7 +22,7 @@ constexpr std::string_view emptyTitle = "an empty file";
 constexpr std::string_view jsonTitle = "a JSON document";
 constexpr std::string_view namelessTitle = "a Jepsen history without processes";
 constexpr std::string_view unpackAdvice = "unpack it first";
-/// For the formats that Lightcone exports, but cannot read.
+/// The advice for formats that Lightcone can export, but cannot import.
 constexpr std::string_view reopenAdvice =
     "to open an exported run again, export its trace (.lightcone) or its events as JSON";
 constexpr std::array fileMagics{
@@ -45,7 +45,7 @@ constexpr std::array fileMagics{
     FileMagic{0, "%PDF-", {"a PDF document", reopenAdvice}},
 };
 
-/// JSON that is spread over lines, or is one list.
+/// Returns true if the text begins like pretty-printed JSON, or like a JSON array of objects.
 bool isJsonDocument(std::string_view head)
 {
     LineIterator lines(head);
@@ -59,7 +59,8 @@ bool isJsonDocument(std::string_view head)
         && (second == std::string_view::npos || (text.starts_with('[') && text[second] == '{'));
 }
 
-/// Mermaid allows settings and comments before the kind of the diagram, and a fence around it.
+/// Returns true for a Mermaid sequence diagram. Settings, comments and a Markdown fence may precede
+/// the keyword "sequenceDiagram".
 bool isSequenceDiagram(std::string_view head)
 {
     LineIterator lines(head);

@@ -29,7 +29,8 @@ bool mayBeNodeLog(const InputFile& input)
         && (containsText(name, ".log") || name.ends_with(".out") || containsText(name, "stderr"));
 }
 
-/// Jepsen has a folder for each node, and Maelstrom one folder with a file for each.
+/// Assigns the nodes' log files to their runs. Jepsen writes a folder for each node. Maelstrom
+/// writes one folder, node-logs, with a file for each node.
 void addNodeLogs(std::span<const InputFile> inputs, std::map<std::string_view, JepsenFiles>& runs)
 {
     for (std::uint32_t i = 0; i < inputs.size(); ++i) {
@@ -45,7 +46,8 @@ void addNodeLogs(std::span<const InputFile> inputs, std::map<std::string_view, J
     }
 }
 
-/// The files that Jepsen writes into one folder are one run. Any other history is one by itself.
+/// Groups the inputs into runs. Files with Jepsen's standard names in one folder form one run. A
+/// history with any other name is a separate run.
 std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const InputFile> inputs)
 {
     std::map<std::string_view, std::pair<JepsenFiles, JepsenFileFormat>> found;
@@ -63,7 +65,7 @@ std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const InputFile> 
     }
     std::map<std::string_view, JepsenFiles> runs;
     for (const auto& [folder, each] : found) {
-        // independent/KEY/ repeats a part of the history above it.
+        // Skip independent/KEY/, which repeats a part of the history in the run's main folder.
         const auto part = folder.rfind("independent/");
         if (each.second != JepsenFileFormat::None
             && (part == std::string_view::npos || !runs.contains(folder.substr(0, part)))) {
@@ -96,7 +98,7 @@ std::vector<std::string_view> unusedJepsenFiles(std::span<const InputFile> input
     return unused;
 }
 
-/// "lin-kv/20250620T005715.126+0900"
+/// Returns the last two components of the path, such as "lin-kv/20250620T005715.126+0900".
 std::string nameOfJepsenRun(std::string_view path)
 {
     path = path.substr(0, path.find_last_not_of('/') + 1);
@@ -106,7 +108,8 @@ std::string nameOfJepsenRun(std::string_view path)
                            : path.substr(path.rfind('/', last - 1) + 1));
 }
 
-/// The test's map in the log names the nodes, which the history does only in faults.
+/// Creates a lane for each node in the test map that jepsen.log prints. The history itself names
+/// nodes only in faults.
 void addJepsenNodes(std::string_view log, RunBuilder& builder)
 {
     analysis::history::edn::Reader reader(textAfter(log, "\n :nodes "));

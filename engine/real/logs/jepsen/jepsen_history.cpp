@@ -17,25 +17,27 @@ namespace {
 
 using EntryType = analysis::history::JepsenEntry::Type;
 
-/// What is drawn of an entry. All are read before the first is drawn, so it is kept small.
+/// The parts of a history entry that are displayed. The struct is kept small, because all entries
+/// are read before the first event is added.
 struct CompactHistoryEntry
 {
     std::uint32_t line = 0;
     std::uint32_t lastLine = 0;
     EntryType type = EntryType::Other;
     std::string process{};
-    std::string name{}; ///< the function of an invocation, or the type of a completion
+    std::string name{}; ///< the `:f` of an invocation, or the `:type` of a completion
     std::optional<std::string> value{};
     std::string error{};
     std::optional<Timestamp> stamp{};
     std::unique_ptr<edn::Value> ofNemesis{};
-    std::optional<std::size_t> operation{}; ///< the one that it begins or ends
+    std::optional<std::size_t> operation{}; ///< the operation that this entry begins or ends
     std::uint64_t position = 0;
-    bool isMismatch = false; ///< true for a compare-and-swap that has found another value, or none
+    bool isMismatch = false; ///< true if a compare-and-swap found another value, or no value
 };
 
-/// Jepsen records a compare-and-swap that found another value as `:fail`, although the system has
-/// responded normally. Other errors, such as a missing leader, mean that it has not compared.
+/// Returns true if the error means that a compare-and-swap found another value. Jepsen records that
+/// as `:fail`, although the system responded normally. Other errors, such as a missing leader, mean
+/// that the system did not compare the values.
 bool isMismatchError(std::string_view error)
 {
     thread_local auto mismatch =
@@ -85,11 +87,13 @@ std::vector<CompactHistoryEntry> drawnEntriesOf(std::string_view text, JepsenFil
     return entries;
 }
 
-/// The number of Jepsen's threads. After `:info` a thread goes on as a process whose number is
-/// higher by that many. 0 if the processes do not fit any number.
+/// Infers the number N of Jepsen's client threads. After an `:info` result, a thread continues with
+/// its process number increased by N. Returns 0 if no N fits the processes, or if no result is
+/// `:info`.
 std::uint64_t jepsenThreadsOf(const std::vector<CompactHistoryEntry>& entries)
 {
-    std::map<std::uint64_t, std::pair<std::size_t, std::size_t>> lives; // first and last entry
+    // The indices of the first and last entry of each process.
+    std::map<std::uint64_t, std::pair<std::size_t, std::size_t>> lives;
     std::set<std::uint64_t> retired;
     FormatScanner scan;
     for (std::size_t i = 0; i < entries.size(); ++i) {
@@ -101,7 +105,7 @@ std::uint64_t jepsenThreadsOf(const std::vector<CompactHistoryEntry>& entries)
         }
     }
     for (std::uint64_t threads = 1; threads <= limits::lanes && !retired.empty(); ++threads) {
-        std::map<std::uint64_t, std::uint64_t> before; // by thread
+        std::map<std::uint64_t, std::uint64_t> before; // the latest process of each thread
         const auto follows = [&](const auto& life) {
             const auto [known, isNew] = before.try_emplace(life.first % threads, life.first);
             const auto other = std::exchange(known->second, life.first);
@@ -125,7 +129,8 @@ public:
     {
     }
 
-    /// False if it is neither a beginning nor an end.
+    /// Adds the entry's event. Returns false if a client's entry is neither an invocation nor a
+    /// completion.
     bool addEntry(const CompactHistoryEntry& entry, EventLine line)
     {
         line.stamp = entry.stamp ? entry.stamp : line.stamp;
@@ -162,7 +167,8 @@ public:
     }
 
 private:
-    /// `:f :read` is a Read, and it is answered by an Ok, a Fail or an Info.
+    /// Builds the body of a request or reply. For example, `:f :read` becomes a request named Read,
+    /// and its reply is named Ok, Fail or Info.
     ContentId contentOf(const CompactHistoryEntry& entry)
     {
         std::string name;
@@ -182,7 +188,8 @@ private:
         return m_builder.content(name.empty() ? "Txn" : name, fields);
     }
 
-    /// Times are taken a little before their lines are written. The lines are right.
+    /// Keeps events in the order of their lines if the timestamps disagree. Jepsen takes a
+    /// timestamp shortly before it writes the line, so the line order is the true order.
     void keepOrder(EventRef eventRef, const EventLine& line)
     {
         if (line.stamp && m_latest && line.stamp->time < m_latestTime) {
@@ -201,7 +208,8 @@ private:
     Duration m_latestTime{};
 };
 
-/// A line of jepsen.log, or of the console. Without a stamp it continues the one before it.
+/// Splits a line of jepsen.log or of Jepsen's console output. A line without a timestamp continues
+/// the previous line.
 EventLine splitJepsenLogLine(std::string_view text, std::string_view& node)
 {
     EventLine line{.text = text};
@@ -221,8 +229,9 @@ EventLine splitJepsenLogLine(std::string_view text, std::string_view& node)
     return line;
 }
 
-/// A history counts from the test's start. Its first invocation also stands in jepsen.log, with the
-/// time of day that the nodes' logs have.
+/// Converts the history's times, which count from the test's start, to wall-clock times as in the
+/// nodes' logs. The offset comes from the first invocation, which jepsen.log also records with its
+/// wall-clock time.
 void moveToTimeOfDay(std::vector<CompactHistoryEntry>& entries, std::string_view log)
 {
     const auto first = std::ranges::find(entries, EntryType::Invoke, &CompactHistoryEntry::type);

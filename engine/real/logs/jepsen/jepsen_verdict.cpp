@@ -24,7 +24,8 @@ std::string withLineOf(const Error& error)
     return error.line != 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message;
 }
 
-/// What could explain an impossible history, and is not in it; empty if nothing could.
+/// Returns a reason why a non-linearizable history might still be correct, such as an initial value
+/// that it does not record. Returns an empty string if there is no such reason.
 std::string doubtAbout(const analysis::history::History& history,
                        const std::vector<analysis::history::FileTimestamps>& times,
                        const analysis::checkers::KeyResult& key,
@@ -103,7 +104,8 @@ void tellModels(const analysis::checkers::CheckedHistory& checked, RunBuilder& b
     }
 }
 
-/// The broken rules trade places, so that the one with the simplest anomaly comes first.
+/// Adds the history's rules to the card. The violated rules are reordered among themselves, so that
+/// the rule with the simplest anomaly comes first.
 void addRulesOf(const analysis::checkers::CheckedHistory& checked, RunBuilder& builder)
 {
     const auto verdicts = checked.verdicts();
@@ -154,7 +156,8 @@ void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked,
     tellModels(checked, builder);
 }
 
-/// The top `:valid?` may be false only because some kind of request never succeeded.
+/// Reports Jepsen's own verdicts on the workload and on the whole test. Both are needed, because
+/// the top-level `:valid?` is also false if some kind of request never succeeded.
 void tellJepsensOwnVerdict(const InputFile& results, RunBuilder& builder)
 {
     analysis::history::edn::Reader reader(results.text);

@@ -11,7 +11,7 @@ using trace::Kind;
 
 namespace {
 
-/// What a word of the nemesis does to a node: ":kill", ":paused", ":restarted".
+/// Returns the event kind for a nemesis keyword such as ":kill", ":paused" or ":restarted".
 std::optional<Kind> faultOfWord(std::string_view word)
 {
     constexpr std::array<std::pair<std::string_view, Kind>, 7> words{{{"kill", Kind::Crash},
@@ -28,7 +28,8 @@ std::optional<Kind> faultOfWord(std::string_view word)
 
 } // namespace
 
-/// The nemesis logs its wish, and then what it did. Only the second has one of these forms.
+/// Adds a nemesis operation and the faults that it reports. The nemesis logs each operation twice:
+/// the invocation, and then the result. Only the result has a value in one of the forms below.
 EventRef NemesisImporter::addOperation(const edn::Value& operation, EventLine line)
 {
     const auto* function = operation.find("f");
@@ -58,7 +59,7 @@ EventRef NemesisImporter::addOperation(const edn::Value& operation, EventLine li
     return mark;
 }
 
-/// A grudge names for each node those whose packets it drops.
+/// Cuts the links in a Jepsen "grudge", which maps each node to the nodes whose packets it drops.
 void NemesisImporter::cut(const edn::Value& grudge, const EventLine& line)
 {
     std::set<Link> links;
@@ -91,7 +92,8 @@ void NemesisImporter::heal(const EventLine& line)
     m_cut.clear();
 }
 
-/// `:kill {"n1" :done}`, `:start {"n1" [:paused "db"]}`, or `:stop {:restarted #{"n1"}}`.
+/// Adds the crashes, pauses and restarts in a result such as `:kill {"n1" :done}`, `:start {"n1"
+/// [:paused "db"]}` or `:stop {:restarted #{"n1"}}`.
 void NemesisImporter::addNodeFaults(std::string_view function, const edn::Value& outcome,
                                     const EventLine& line)
 {
@@ -116,7 +118,8 @@ void NemesisImporter::addNodeFaults(std::string_view function, const edn::Value&
     }
 }
 
-/// Jepsen starts and resumes all nodes, also those that run.
+/// Adds the event only if it changes the node's state. Jepsen starts and resumes all nodes,
+/// including those that are already running.
 void NemesisImporter::addLifeEvent(std::string_view node, Kind kind, EventLine line)
 {
     line.node = m_builder.node(node);

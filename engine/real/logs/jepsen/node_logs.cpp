@@ -11,10 +11,12 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A test sets its nodes up, and fetches their logs, within this time of its operations.
+/// The max time before and after its operations in which a test sets up its nodes and fetches their
+/// logs.
 constexpr Duration setUpTime = 7min;
 
-/// Any log: a time near the beginning of a line, and the usual words of a program that dies.
+/// Reads a log of unknown format. Recognises only a timestamp near the start of a line, and typical
+/// crash messages.
 bool readAnyLines(MemberLogImporter& log)
 {
     constexpr std::array<std::string_view, 5> fatalParts{
@@ -32,14 +34,16 @@ bool readAnyLines(MemberLogImporter& log)
             line.meaning->facts.clue = ElectionClue::Fatal;
             return true;
         }
-        // A program in Python may survive its traceback, which is still worth a look.
+        // A Python traceback gets its own event: it is worth showing, even though the program may
+        // have survived it.
         return line.stamp || !follows || given.text.starts_with("Traceback")
             || !(isIndented || isContinuationLine(given.text));
     };
     return log.read([](std::string_view) { return std::size_t{0}; }, read);
 }
 
-/// Brings a file's stamps to the clock of the history. False if they do not fit the test.
+/// Shifts a file's timestamps to the time zone of the history. Returns false if they do not fit the
+/// time of the test.
 bool alignWith(const JepsenEventIndex& marks, std::span<MemberLine* const> lines)
 {
     std::vector<Timestamp> last;
@@ -51,7 +55,8 @@ bool alignWith(const JepsenEventIndex& marks, std::span<MemberLine* const> lines
     if (!marks.span || last.empty()) {
         return false;
     }
-    // The very last line may be another program's, with another clock.
+    // The last line may come from another program with another clock. If its time is an outlier,
+    // use the timestamp before it.
     const bool fitsBefore = last.back().time >= marks.span->first - setUpTime
         && last.back().time <= marks.span->second + setUpTime;
     const bool isOdd =
@@ -73,7 +78,8 @@ bool alignWith(const JepsenEventIndex& marks, std::span<MemberLine* const> lines
     return abs(zone) <= 26h;
 }
 
-/// Lines that have no place in time are left out, unless they tell of an end.
+/// Aligns each log file with the history. Of a file whose times do not fit, keeps only crashes and
+/// tracebacks.
 void alignLinesWithHistory(MemberLogImporter& log, const JepsenEventIndex& marks,
                            RunBuilder& builder)
 {
@@ -129,7 +135,8 @@ bool addNodeLogLines(const ImportJob& job, const JepsenFiles& files, const Jepse
         alignLinesWithHistory(log, marks, builder);
         log.addTo(builder, files.nodeLogs);
         builder.mergeFilesByTime();
-        // A test wipes and replaces nodes, and its verdict is that of its history.
+        // Do not check Raft's rules, because a test wipes and replaces nodes. The verdict comes
+        // from the history alone.
         builder.raftOptions().rules = RaftRuleSet::None;
     }
     return true;

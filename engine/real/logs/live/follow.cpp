@@ -31,23 +31,25 @@ struct FollowedView final : session::SourceView
         return fail("a live run cannot be reproduced, so it has no scenario");
     }
 
-    /// Always whole, because its last events say what was not judged.
+    /// Saves the newest run in full, even during a pause, because its last events record which
+    /// rules were not checked.
     [[nodiscard]] Result<void> save(const std::string& path,
                                     const Progress& progress) const override
     {
         if (newest == run) {
             return run->save(path, progress);
         }
-        // The notes go to a copy, because the user may still delete them.
+        // Add the notes to a copy of the newest run, because the user may still delete them.
         auto copy = *newest;
         copy.trace = newest->trace->fork(newest->last(), newest->trace->about());
         static_cast<void>(
-            copy.copyNotesFrom(*run)); // showNewest() keeps the notes of dropped lines
+            copy.copyNotesFrom(*run)); // showNewest() saves the notes on dropped lines
         return copy.save(path, progress);
     }
 };
 
-/// The branch of logs that grow. They are imported, whatever the user looks at.
+/// The session source for logs that are still growing. It keeps importing new lines, even while the
+/// user pauses or looks at earlier events.
 class FollowedSource final : public session::WatchingSource
 {
 public:
@@ -81,7 +83,7 @@ public:
             showNewest();
             m_head = m_shown->last();
         }
-        // A line waits for one period and one import at most.
+        // Schedule the next import. A new line appears after at most one period plus one import.
         const auto due = m_begun
             + (userActivity() == session::UserActivity::Away
                    ? Duration(2s)
@@ -163,14 +165,15 @@ private:
         return m_recorder.newest()->run;
     }
 
-    /// The run stays as it is while the user looks at its past.
+    /// Returns true if each new import should be shown at once. The shown run does not change while
+    /// the user looks at earlier events.
     [[nodiscard]] bool isFollowing() const
     {
         return m_plays
             && (userActivity() != session::UserActivity::InThePast || m_shown->logs.empty());
     }
 
-    /// False if nothing is new.
+    /// Starts an import on another thread. Returns false if no new lines have arrived.
     bool beginImport()
     {
         auto arrivals = m_inbox.takeLines();
@@ -196,7 +199,8 @@ private:
         m_recorder.addRevision(std::move(revision));
     }
 
-    /// The head and the notes stay at their lines.
+    /// Switches to the newest import. The head and the user's notes stay attached to the same log
+    /// lines.
     void showNewest()
     {
         invalidate();
@@ -236,18 +240,20 @@ private:
     LogRecorder m_recorder;
     LineInbox m_inbox;
     std::vector<session::LiveNode> m_logs;
-    bool m_isOver = false; ///< no further import will come
+    bool m_isOver = false; ///< true if no further import will follow
 
     std::shared_ptr<const FollowedRun> m_shown = newest();
     EventId m_head{1}; ///< the last event that is shown
     bool m_plays = true;
-    Duration m_timeLeft{}; ///< to the playback's goal
+    Duration m_timeLeft{}; ///< the time until the playback reaches its goal
     std::optional<QueryOnsetFinder> m_breakpoint;
 
-    Duration m_begun{}; ///< the last import
+    Duration m_begun{}; ///< when the last import began
     Duration m_cost{};
     std::atomic<bool> m_closes = false;
-    std::future<LogRevision> m_import; ///< last, because it uses the members above
+    /// The running import. It is declared last so that it ends before the members that it uses are
+    /// destroyed.
+    std::future<LogRevision> m_import;
 };
 
 } // namespace

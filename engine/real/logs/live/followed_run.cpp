@@ -26,7 +26,7 @@ struct ChangeListener final : trace::StateRecorder
     void recordRules(EventId, const std::vector<std::string>&) override { }
 };
 
-/// The first and the last line of a run in each of its logs.
+/// Returns the numbers of the run's first and last line in each log.
 auto lineRangesOf(const FollowedRun& run)
 {
     std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> ranges;
@@ -39,7 +39,7 @@ auto lineRangesOf(const FollowedRun& run)
     return ranges;
 }
 
-/// Whether the query holds at each event from `first` to `last`.
+/// Evaluates the query at each event from `first` to `last`.
 Result<std::vector<bool>> answersOf(const analysis::query::Query& query, const FollowedRun& run,
                                     EventId first, EventId last)
 {
@@ -75,7 +75,7 @@ FollowedRun::FollowedRun(ImportedRun run, std::span<const InputFile> inputs)
     , checks(analysis::checkers::checksOf(*trace))
     , locations(trace->size() + 1)
 {
-    (void)states->at(last()); // builds their index before the window asks
+    (void)states->at(last()); // builds the state index now, so the window need not wait
     std::map<std::string_view, std::uint32_t> indices;
     for (const auto& input : inputs) {
         indices.emplace(input.name, static_cast<std::uint32_t>(logs.size()));
@@ -84,7 +84,7 @@ FollowedRun::FollowedRun(ImportedRun run, std::span<const InputFile> inputs)
     forEach(*trace, EventId(1), last(), [&](EventId id, const trace::Event& event) {
         const auto [file, line] = fileAndLineOf(event);
         const auto index = indices.find(file);
-        // A summary stands at the line of its cause.
+        // A summary has no log line of its own, so it gets the location of its cause.
         locations[id.value] = index != indices.end() ? LineLocation{index->second, line}
                                                      : locations[event.cause.value];
     });
@@ -162,13 +162,13 @@ QueryOnsetFinder::QueryOnsetFinder(std::string query, const FollowedRun& run, Ev
 
 Result<std::vector<EventId>> QueryOnsetFinder::find(const FollowedRun& run, EventId last)
 {
-    // Nodes and fields have other numbers in each import.
+    // Parse the query again, because each import may number the nodes and fields differently.
     const auto query = analysis::query::Query::parse(
         m_query,
         analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Both));
     std::vector<EventId> onsets;
     if (!query) {
-        return onsets; // it names something that these lines no longer have
+        return onsets; // The query may name a node or field that the retained lines no longer have.
     }
     if (query->usesPastStates()) {
         return fail("states at earlier events cannot be queried while logs are followed");
@@ -199,7 +199,8 @@ Result<std::vector<EventId>> QueryOnsetFinder::find(const FollowedRun& run, Even
         std::erase_if(fresh, [&](EventId event) { return !holds(event.value); });
         return fresh;
     }
-    // The query holds for a range of events. That is new unless it has a known onset.
+    // A query on states holds for ranges of events. Report the start of a range only if the range
+    // contains no onset that was already reported.
     const auto lineOf = [&](EventId event) {
         const auto [log, line] = run.locations[event.value];
         return std::pair(line, line != 0 ? names[log] : std::string_view());

@@ -5,7 +5,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// A history or a document would say something else without some of its lines.
+/// Returns false for histories and JSON documents, whose meaning would change if some lines were
+/// dropped.
 bool canDropLines(const RetainedLines& lines, const ImportOptions& options)
 {
     const auto format = options.mapping ? ""

@@ -10,8 +10,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// The events up to `last` without which the run would have other roles, episodes or verdicts, or
-/// another state at `last`.
+/// Returns the events that determine the run's roles, episodes and verdicts, and its state at
+/// `last`. The lines of these events should be retained.
 std::set<EventId> keyEventsOf(const FollowedRun& run, EventId last)
 {
     using trace::Kind;
@@ -48,7 +48,7 @@ std::set<EventId> keyEventsOf(const FollowedRun& run, EventId last)
     return keys;
 }
 
-/// Chooses among the lines of one log, from its end backwards.
+/// Selects the lines of one log to retain, working backwards from the log's end.
 class LinePicker
 {
 public:
@@ -68,10 +68,11 @@ public:
         }
     }
 
-    /// Picks the lines from the position on.
+    /// Selects all lines from the current position on, as far as the budget allows.
     void pickAll(std::uint64_t& budget) { pick(m_position, budget); }
 
-    /// The lines around an event give names and reasons, and show whose log went on.
+    /// Selects the lines around the current position. They give the names and reasons that belong
+    /// to an event, and show which logs continued after it.
     void pickAround(std::uint64_t& budget)
     {
         constexpr std::size_t context = 20;
@@ -79,7 +80,8 @@ public:
         pick(m_position - std::min(m_position, context), budget);
     }
 
-    /// count: of all lines that the log has had.
+    /// Returns the selected lines, with markers for the dropped lines. `count` is the total number
+    /// of lines that the log has had.
     [[nodiscard]] std::string text(std::uint32_t count) const
     {
         std::string text;
@@ -112,7 +114,7 @@ private:
 
     std::vector<Candidate> m_lines;
     std::size_t m_position = 0;
-    std::size_t m_decided = 0; ///< the lines from this index on
+    std::size_t m_decided = 0; ///< lines from this index on are already picked or skipped
 };
 
 } // namespace
@@ -214,7 +216,7 @@ std::vector<InputFile> RetainedLines::inputs() const
             inputs.push_back({name, log.kept.lines});
         }
     }
-    // An import may leave files out, but hardly the largest.
+    // Attach the remarks to the largest input, which an import is least likely to leave out.
     if (!inputs.empty()) {
         std::ranges::max_element(inputs, {}, [](const InputFile& each) {
             return each.text.size();

@@ -21,7 +21,8 @@ NodeId ClusterFinder::rootOf(NodeId member)
     return member;
 }
 
-/// False if they are known to be of two clusters.
+/// Merges the groups of two members. Returns false, without merging, if the members are known to be
+/// in different clusters.
 bool ClusterFinder::link(NodeId one, NodeId other)
 {
     const auto differ = [](std::string_view first, std::string_view second) {
@@ -70,8 +71,8 @@ void ClusterFinder::linkByLines()
     }
 }
 
-/// No line links some members to any other. Such a member is added to the cluster that shares its
-/// file or container, or else to the first cluster of its product.
+/// Assigns the members that no line links to another member. Such a member is added to the cluster
+/// that shares its file or container, or else to the first cluster of its product.
 void ClusterFinder::assignUnlinkedMembers(const std::vector<NodeId>& writers)
 {
     std::map<std::uint32_t, NodeId> ofStreams;
@@ -119,7 +120,8 @@ std::vector<LoggedCluster> ClusterFinder::find() &&
             const auto& group = groupOf(each);
             const auto& first = m_log.memberInfo(each);
             const auto& name = first.name.empty() ? first.id : first.name;
-            // A bare number would be read as the cluster's size.
+            // Write "cluster of member 3", because "cluster of 3" would be read as the cluster's
+            // size.
             const auto* of =
                 name.find_first_not_of("0123456789") == name.npos ? " of member " : " of ";
             clusters.push_back(

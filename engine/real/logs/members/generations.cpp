@@ -1,4 +1,5 @@
-/// Tells clusters apart that follow each other with the same ids, as in a tutorial or a test.
+/// This file separates successive clusters that reuse the same member ids, as in a tutorial or a
+/// test.
 
 #include "engine/real/logs/members/clusters.h"
 
@@ -8,10 +9,12 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// More would make hostile input quadratic.
+/// The max number of starts without data to examine. Without a limit, hostile input would take
+/// quadratic time.
 constexpr std::size_t maxEmptyStarts = 200;
 
-/// A process logs its version and its settings before it reads its data.
+/// The max time between a process's first line and the line that shows it has no data. A process
+/// logs its version and settings before it reads its data.
 constexpr auto longestStartup = std::chrono::seconds(10);
 
 struct TimedLine
@@ -27,7 +30,7 @@ struct TimedLine
 
 using TimedLines = std::vector<TimedLine>;
 
-/// A line without a stamp has the time of the one before it.
+/// Pairs each line with its time. A line without a timestamp gets the time of the previous line.
 TimedLines withTimes(const std::vector<MemberLine*>& lines)
 {
     TimedLines timed;
@@ -39,7 +42,8 @@ TimedLines withTimes(const std::vector<MemberLine*>& lines)
     return timed;
 }
 
-/// The starts without data, each at the time when its process began.
+/// Returns the lines that report a start without stored data, each with the time at which its
+/// process began.
 TimedLines emptyStartsIn(const TimedLines& lines)
 {
     TimedLines starts;
@@ -50,7 +54,7 @@ TimedLines emptyStartsIn(const TimedLines& lines)
             const bool isOwn = process != nullptr && process->time <= each.time
                 && process->time >= each.time - longestStartup;
             const auto time = isOwn ? process->time : each.time;
-            // Raft's own lines may have whole seconds only.
+            // Round down, because the Raft library's own timestamps may have only whole seconds.
             starts.push_back({std::chrono::floor<std::chrono::seconds>(time), each.line});
         }
     }
@@ -65,12 +69,12 @@ bool hasTimeWithin(const std::vector<Duration>& times, Duration from, Duration t
 
 struct MemberHistory
 {
-    std::vector<Duration> lines{}; ///< the times of its own lines, in order
-    std::vector<Duration> terms{}; ///< of those with a term
+    std::vector<Duration> lines{}; ///< the sorted times of the member's own lines
+    std::vector<Duration> terms{}; ///< the sorted times of the lines that state a term
     TimedLines starts{};
-    TimedLines wins{}; ///< with a term
+    TimedLines wins{}; ///< the lines in which the member leads a stated term
 
-    /// Whether it writes after that time, without having lost its data first.
+    /// Returns true if the member logs a line after `time` and before its next start without data.
     [[nodiscard]] bool keepsDataAt(Duration time) const
     {
         const auto start = std::ranges::lower_bound(starts, time, {}, &TimedLine::time);
@@ -79,7 +83,8 @@ struct MemberHistory
     }
 };
 
-/// Whether the member's first win after its start is of a term that another has led before.
+/// Returns true if the member's first win after `start` has a term that was already reached by a
+/// leader between `since` and `start`.
 bool leadsOldTerm(const std::map<NodeId, MemberHistory>& histories, const TimedLine& start,
                   Duration since)
 {
@@ -94,7 +99,7 @@ bool leadsOldTerm(const std::map<NodeId, MemberHistory>& histories, const TimedL
            });
 }
 
-/// The starts that begin a new cluster, in order.
+/// Returns the starts without data that begin a new cluster, sorted by time.
 TimedLines newClustersIn(const LinesOfMembers& members)
 {
     const auto hasEmptyStart = [](const auto& member) {

@@ -13,7 +13,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// "vault-0" for "vault-0.vault-internal.svc:8201", and the first part of a UUID.
+/// Returns "vault-0" for "vault-0.vault-internal.svc:8201", and the first group of a UUID. Returns
+/// an empty string for other ids.
 std::string_view shortNameOf(std::string_view id)
 {
     constexpr std::size_t uuidLength = 36;
@@ -24,7 +25,8 @@ std::string_view shortNameOf(std::string_view id)
     return isHost && id.find('.') < id.find(':') ? id.substr(0, id.find('.')) : std::string_view();
 }
 
-/// Excerpts and clusters are told apart by their stamps, before the builder sees these.
+/// Reconciles the time zones within each file. The RunBuilder does this too, but excerpts and
+/// clusters are separated by their timestamps before it gets the lines.
 void settleZonesOfLines(std::deque<MemberLine>& lines)
 {
     const auto isConverted = [](const MemberLine& line) {
@@ -130,7 +132,8 @@ void MemberLogImporter::readLine(const TextLine& written, LineStartFinder beginn
     }
 }
 
-/// The runtime's last words have no form of the log.
+/// Reads a crash message of the language runtime, such as "panic: …", which does not have the log's
+/// format.
 bool MemberLogImporter::readFatalLine(const TextLine& given, MemberLine& line)
 {
     if (!isFatalLine(given.text)) {
@@ -154,13 +157,14 @@ bool MemberLogImporter::readExitLine(const TextLine& given, MemberLine& line)
     }
     line.stream = m_streams[line.stream].current;
     line.text = given.text;
-    line.isForeign = true; // The container may run no member.
+    line.isForeign = true; // The container that exited may not be a cluster member.
     line.meaning = &newMeaning();
     line.meaning->facts.clue = clueOfExit(given);
     return true;
 }
 
-/// A last line without its end counts, unless its term has visibly lost digits.
+/// Checks a last line that has no newline. Its facts are dropped only if its term seems to have
+/// lost digits, for example "term 1" after "term 12".
 void MemberLogImporter::checkTruncation(const TextLine& given, MemberLine& line)
 {
     const auto term = line.meaning != nullptr ? line.meaning->facts.term : std::nullopt;
@@ -255,7 +259,7 @@ void MemberLogImporter::addConfiguration(std::span<const NodeId> members)
 
 NodeId MemberLogImporter::resolved(NodeId member) const
 {
-    // A member has few ids. The bound keeps a hostile chain of them cheap.
+    // A real member has few ids. The limit keeps a long chain of aliases in hostile input cheap.
     constexpr int maxIds = 16;
     for (int i = 0; member && i < maxIds && m_members[member.value - 1].sameAs; ++i) {
         member = m_members[member.value - 1].sameAs;
@@ -263,11 +267,13 @@ NodeId MemberLogImporter::resolved(NodeId member) const
     return member;
 }
 
-/// A line without a member belongs to the nearest one that has: first within its block, then
-/// within its stream. The first lines of a process belong to what follows.
+/// Assigns a member to each line that names none. The line gets the member of the nearest line that
+/// names one, first within its block and then within its stream. The first lines of a starting
+/// process get the member of the lines after them.
 void MemberLogImporter::findMembers()
 {
-    // Noise before a few lines is no source of its own.
+    // A prefix whose lines never name a member is noise, not a separate source. Move those lines to
+    // the parent stream.
     std::vector<bool> namesMember(m_streams.size());
     for (const auto& line : m_lines) {
         namesMember[line.stream] = namesMember[line.stream] || line.node;
@@ -295,8 +301,10 @@ void MemberLogImporter::findMembers()
         spread(m_lines.begin(), m_lines.end(), withinBlock, true);
         spread(m_lines.rbegin(), m_lines.rend(), withinBlock, false);
     }
-    // A prefix may also name a part of one program, as "[raft]" and "[store]" do.
-    std::map<std::uint32_t, std::optional<NodeId>> ofParents; // nothing: several members
+    // A prefix may also name a component of one program, such as "[raft]" or "[store]". If a parent
+    // stream has only one member, the remaining lines belong to that member.
+    // `ofParents` holds nullopt for a parent stream with several members.
+    std::map<std::uint32_t, std::optional<NodeId>> ofParents;
     std::vector<bool> isOwn(m_streams.size());
     for (const auto& line : m_lines) {
         isOwn[line.stream] = isOwn[line.stream] || !line.isForeign;
@@ -317,10 +325,11 @@ void MemberLogImporter::findMembers()
     std::erase_if(m_lines, [](const MemberLine& line) { return !line.node; });
 }
 
-/// Joins the ids that only their spelling parts, and gives each member its best name.
+/// Merges ids that differ only in spelling, such as localhost:8300 and 127.0.0.1:8300. Then gives
+/// each member its best name.
 void MemberLogImporter::nameMembers()
 {
-    std::map<std::string_view, std::optional<NodeId>> named; // nothing: several members
+    std::map<std::string_view, std::optional<NodeId>> named; // nullopt if members share the name
     for (const auto& [id, each] : m_ids) {
         if (std::string_view port = id; takePrefix(port, "localhost:")) {
             const auto same = m_ids.find("127.0.0.1:" + std::string(port));

@@ -10,7 +10,7 @@ namespace {
 
 using Arrow = RaftLineMeaning::MessageEvent;
 
-/// Lines of one member that stand together in a file.
+/// Consecutive lines of one member in a file, with no unrecognised text between them.
 struct MemberExcerpt
 {
     std::vector<MemberLine*> lines{};
@@ -19,14 +19,16 @@ struct MemberExcerpt
     std::size_t number = 0;
 };
 
-/// Threads write their lines a little out of order.
+/// Returns true if the time goes back by more than a second. Smaller steps are normal, because
+/// threads write their lines slightly out of order.
 bool stepsBack(const Timestamp& before, const Timestamp& after)
 {
     return before.since == after.since
         && before.time - after.time > after.resolution + std::chrono::seconds(1);
 }
 
-/// Turns an excerpt round that has the newest line first, as `journalctl -r` writes it.
+/// Reverses an excerpt that has the newest line first, as `journalctl -r` prints it. Returns true
+/// if it did so.
 bool turnIfReversed(std::vector<MemberLine*>& lines)
 {
     std::size_t rises = 0;
@@ -46,7 +48,8 @@ bool turnIfReversed(std::vector<MemberLine*>& lines)
     return reversed;
 }
 
-/// A process goes on logging while it shuts down. This marks its last line.
+/// Marks the last line of each shutdown. A process keeps logging after it has announced its
+/// shutdown.
 void markStops(const std::vector<MemberLine*>& lines)
 {
     constexpr auto longestStop = std::chrono::seconds(30);
@@ -122,7 +125,8 @@ void MemberWriter::addMembers(LinesOfMembers& members)
         markStops(member.second);
         collectVoteRequests(member.second);
     }
-    // Equal stamps stand in this order, so it must not be that in which the files were named.
+    // Add the members in the order of their file names. This order breaks ties between equal
+    // timestamps, so it must not depend on the order of the inputs.
     std::set<std::pair<std::string_view, NodeId>> byFile;
     for (const auto& [member, lines] : members) {
         byFile.emplace(m_builder.fileOf(lines.front()->location), member);
@@ -155,7 +159,8 @@ NodeId MemberWriter::laneOf(NodeId member)
     return lane;
 }
 
-/// Excerpts are shown in the order of their times. The rules do not rely on that order.
+/// Sorts a member's excerpts by time for display. Also marks the seams between excerpts, so that
+/// the checks of Raft's rules do not rely on this order.
 void MemberWriter::sortExcerpts(std::vector<MemberLine*>& lines)
 {
     std::vector<MemberExcerpt> excerpts;
@@ -203,7 +208,8 @@ void MemberWriter::sortExcerpts(std::vector<MemberLine*>& lines)
     }
 }
 
-/// A request for a vote is known by its term. Pre-votes repeat theirs, so they are counted.
+/// Collects a candidate's vote requests, and notes which of them got a response. A request's key is
+/// its term. Pre-votes repeat the same term, so their key is a sequence number.
 void MemberWriter::collectVoteRequests(const std::vector<MemberLine*>& lines)
 {
     auto time = Duration::min();
@@ -225,7 +231,8 @@ void MemberWriter::collectVoteRequests(const std::vector<MemberLine*>& lines)
     }
 }
 
-/// The candidate's last request before a line that does not name the request's term.
+/// Returns the candidate's last vote request before `line`, for a voter's line that lacks the
+/// request's term. Returns null if that request is already paired or has an outdated term.
 MemberWriter::SentVoteRequest* MemberWriter::voteRequestBefore(const VoteKey& pair,
                                                                const MemberLine& line)
 {
@@ -264,7 +271,8 @@ ContentId MemberWriter::voteResponseOf(const RaftFacts& facts, bool granted)
                         : m_builder.content(name, {{"granted", granted}});
 }
 
-/// A voter may log a request twice: when it raises its term, and when it answers.
+/// Adds the receipt of a vote request, unless it was already added. A voter may log one request
+/// twice: when it raises its term, and when it responds.
 EventRef MemberWriter::addVoteRequest(const MemberLine& given, const EventLine& line,
                                       RaftFacts& facts, MemberProgress& turn)
 {
@@ -286,7 +294,7 @@ EventRef MemberWriter::addVoteRequest(const MemberLine& given, const EventLine& 
     return turn.request;
 }
 
-/// Returns the first event of the line; none if it has no arrow.
+/// Adds the sends and receipts that the line reports. Returns the first added event, if any.
 EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& line, RaftFacts& facts,
                                    MemberProgress& turn)
 {
@@ -336,13 +344,14 @@ EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& lin
     return first;
 }
 
-/// Returns the event of a start or an end; none for another line.
+/// Adds a Start, Restart or Crash event if the line shows one. Returns that event, if any.
 EventRef MemberWriter::addLifeEvent(const MemberLine& given, const EventLine& line,
                                     RaftFacts& facts, MemberProgress& turn)
 {
     using trace::Kind;
     const auto time = given.stamp.value_or(Timestamp{}).time;
-    // The lines of a start may be missing, and other threads write for a moment after an end.
+    // The startup lines may be missing, so activity after a stop also counts as a restart. Ignore
+    // the first second, in which other threads of the stopped process may still write.
     const bool isBack = turn.down && given.stamp && time - *turn.down > std::chrono::seconds(1)
         && (facts.role || facts.term
             || (!m_run && !given.isForeign && facts.clue == ElectionClue::None));
@@ -377,7 +386,8 @@ void MemberWriter::addLine(const MemberLine& given, MemberProgress& turn)
     if (!mark && given.meaning != nullptr) {
         mark = addMessages(given, line, facts, turn);
     }
-    // The library logs its configuration before its start.
+    // The library logs its configuration before its start line. Such a line must not make the first
+    // start count as a restart.
     turn.begun = turn.begun || given.starts || facts.term || facts.role || facts.leader
         || facts.clue != ElectionClue::None
         || facts.action != analysis::checkers::raft::Action::None;

@@ -7,7 +7,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// When the member first took part in the vote of each term. All do that at the same moment.
+/// Returns the time at which the member first campaigned or voted in each term. All members do so
+/// at nearly the same moment, so these times reveal clock offsets.
 std::map<std::uint64_t, Timestamp> votingTimesOf(const std::vector<MemberLine*>& lines)
 {
     std::map<std::uint64_t, Timestamp> times;
@@ -21,7 +22,8 @@ std::map<std::uint64_t, Timestamp> votingTimesOf(const std::vector<MemberLine*>&
     return times;
 }
 
-/// Zero unless the usual difference is that of two time zones.
+/// Returns the median offset between two members' voting times if it matches a time zone
+/// difference, and zero otherwise.
 Duration zoneBetween(const std::map<std::uint64_t, Timestamp>& own,
                      const std::map<std::uint64_t, Timestamp>& reference)
 {

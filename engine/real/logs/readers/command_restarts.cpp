@@ -6,7 +6,7 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Short flags may be combined: "-tf".
+/// Returns true for the flag that follows a log. Short flags may be combined, as in "-tf".
 bool isFollowFlag(std::string_view word)
 {
     return word == "--follow" || word == "--follow=true" || word == "-f=true"
@@ -36,7 +36,8 @@ bool followsContainer(const support::process::Program& program)
 
 bool isRefusedLogin(std::string_view stderrLine)
 {
-    // A remote program may print "Permission denied" too, but without a method of authentication.
+    // Match only the messages of ssh itself. A remote program may print "Permission denied" too,
+    // but without an authentication method.
     constexpr std::array<std::string_view, 9> messages{"Permission denied (publickey",
                                                        "Permission denied (password",
                                                        "Permission denied (keyboard-interactive",

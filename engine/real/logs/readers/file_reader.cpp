@@ -12,8 +12,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Returns true for a.log.1 and a.log-20260301. Compressing a copy may change its time, so
-/// a.log.1.gz does not count.
+/// Returns true if `copy` is a rotated name of `original`, such as a.log.1 or a.log-20260301.
+/// a.log.1.gz does not count, because compression may change the modification time.
 bool isNumberedCopy(std::string_view copy, std::string_view original)
 {
     return copy.size() > original.size() + 1 && copy.starts_with(original)
@@ -38,12 +38,14 @@ private:
     static constexpr std::size_t fingerprintBytes = 1024;
     static constexpr std::size_t maxFingerprints = 4096;
     static constexpr off_t maxBacklog = 8 << 20;
-    /// logrotate copies a file before it truncates the file.
+    /// How long to wait for a truncation. logrotate's `copytruncate` first copies a file, and then
+    /// truncates the original.
     static constexpr std::chrono::seconds maxCopyTime{1};
 
     Activity readMore() override
     {
-        // Look at the path first: once a new file has content, the old one has all of its own.
+        // Check the path before reading the open file. If a new file at the path already has
+        // content, the old file is complete, so the read below misses no lines.
         FileStatus named{};
         const int error = ::stat(name().c_str(), &named) == 0 ? 0 : errno;
         checkRotatedFile();
@@ -71,7 +73,8 @@ private:
         return Activity::Idle;
     }
 
-    /// A file in a folder has no row until it turns out to be a log.
+    /// Sets the log's state. A file that was found in a folder gets a state, and thus a row in the
+    /// list of logs, only once it turns out to be a log.
     void report(State now, std::string why)
     {
         if (!m_inFolder || state()) {
@@ -91,7 +94,8 @@ private:
         std::swap(m_file, file);
         m_inode = {status.st_dev, status.st_ino};
         report(State::Connected, {});
-        // rsync and editors replace a file with a longer copy, which is no rotation.
+        // rsync and editors replace a file with a longer copy. So assume a rotation only if the new
+        // file lacks the bytes that were read last.
         if (bytesAt(m_offset - std::ssize(m_tail), m_tail.size()) != m_tail) {
             const bool hasSkipped = !m_inFolder && hasRotatedCopyNewerThan(file);
             if (hasSkipped) {
@@ -110,8 +114,8 @@ private:
         return Activity::Busy;
     }
 
-    /// Returns true if a file such as a.log.1 was written after `previous`. That file came and went
-    /// between two looks at the path.
+    /// Returns true if a file such as a.log.1 was modified after `previous`. That file was then
+    /// created and rotated between two polls, so its lines were missed.
     [[nodiscard]] bool hasRotatedCopyNewerThan(const support::process::Descriptor& previous) const
     {
         const auto modifiedAt = [](const FileStatus& status) {
@@ -135,8 +139,8 @@ private:
         return false;
     }
 
-    /// A second writer may still append to the rotated file. Its lines are not read, because they
-    /// would follow newer lines, and show a term that falls.
+    /// Reports missing lines if a second writer still appends to the rotated file. Those lines are
+    /// not read, because they would appear after newer lines and could show a decreasing term.
     void checkRotatedFile()
     {
         FileStatus status{};
@@ -155,7 +159,7 @@ private:
     void rewind(std::string remark)
     {
         if (hasPartialLine()) {
-            dropSplitLines(); // One of their pieces may be lost.
+            dropSplitLines(); // The partial line may have been a piece of a split line.
         }
         dropPartialLine();
         if (!m_isIgnored) {
@@ -167,14 +171,15 @@ private:
         m_undecidedSince.reset();
     }
 
-    /// Returns whether more may follow at once. `isCurrent` is true if the path names the open
-    /// file.
+    /// Reads the next block. Returns true if more data may be available at once. `isCurrent` is
+    /// true if the path still refers to the open file.
     bool readBlock(off_t size, bool isCurrent)
     {
         if (m_offset == 0 && (size == 0 || !begin(size, isCurrent))) {
             return false;
         }
-        // The size misses a truncation if the file has grown again, so the tail is read twice.
+        // Read the last bytes again to detect a truncation. The file's size does not reveal a
+        // truncation if the file has grown again since.
         const auto fresh = std::clamp<off_t>(size - m_offset, 0, blockBytes);
         const auto bytes =
             bytesAt(m_offset - std::ssize(m_tail), m_tail.size() + static_cast<std::size_t>(fresh));
@@ -239,8 +244,8 @@ private:
         return true;
     }
 
-    /// Returns true if the open file, which begins like `earlier`, has the lines of `earlier`. The
-    /// beginning alone does not tell, because the logs of two nodes may begin alike.
+    /// Returns true if the open file is a rotated copy of `earlier`. Both files begin with the same
+    /// bytes, but that is no proof, because the logs of two nodes may begin alike.
     [[nodiscard]] bool isRotatedFrom(const FileFingerprint& earlier) const
     {
         const auto addsSuffix = [](const std::string& copy, const std::string& original) {
@@ -249,8 +254,9 @@ private:
         if (earlier.inode == m_inode || addsSuffix(name(), earlier.path)) {
             return true;
         }
-        // logrotate can copy to another folder (olddir), or to another name (extension). Each of
-        // these signs can also be true for the log of another node, so two are needed.
+        // logrotate can copy a file to another folder (olddir) or to another name (extension). The
+        // signs of a copy are a similar name, the same last bytes, and a truncation of the
+        // original. Each sign can also occur with another node's log, so two are required.
         const bool hasName = addsSuffix(std::filesystem::path(name()).filename().string(),
                                         std::filesystem::path(earlier.path).filename().string());
         const bool hasEnd =
@@ -279,7 +285,7 @@ private:
     struct RotatedFile
     {
         support::process::Descriptor file{};
-        off_t size = 0; ///< when its reading ended
+        off_t size = 0; ///< the file's size when reading stopped
         std::uint64_t lineCount = 0;
     };
 
@@ -290,8 +296,10 @@ private:
     off_t m_offset = 0;
     std::string m_tail; ///< the bytes before m_offset
     bool m_isIgnored = false;
-    std::shared_ptr<FileFingerprint> m_fingerprint; ///< of the open file, unless it is ignored
-    std::optional<Clock::time_point> m_undecidedSince; ///< whether the open file is a copy
+    /// describes the open file; null if the file is ignored
+    std::shared_ptr<FileFingerprint> m_fingerprint;
+    /// When begin() started to wait in order to see whether the open file is a copy.
+    std::optional<Clock::time_point> m_undecidedSince;
     RotatedFile m_rotated;
 };
 

@@ -16,7 +16,7 @@ std::string_view trimPlanText(std::string_view text)
     return text.substr(0, text.find_last_not_of(" \t\r") + 1);
 }
 
-/// Empty unless the line has the form NODE=COMMAND.
+/// Returns the NODE of a line of the form NODE=COMMAND, and an empty string for any other line.
 std::string_view nodeOfCommand(std::string_view line)
 {
     const auto equals = line.find('=');

@@ -12,9 +12,10 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t maxFollowedLineBytes = 1 << 20;
-constexpr std::size_t maxFollowedFiles = 500; ///< each needs a descriptor
+constexpr std::size_t maxFollowedFiles = 500; ///< each file needs a file descriptor
 
-/// Polls, because inotify misses the writes of other machines to a shared folder.
+/// Reads the files, pipes and commands of a FollowPlan. It polls, because inotify misses writes
+/// from other machines to a shared folder.
 class PlannedLineSource final : public LineSource
 {
 public:
@@ -50,7 +51,8 @@ public:
     }
 
 private:
-    /// A rotation from before the first read may have split a line, so the older file goes first.
+    /// Returns true while the rotated predecessor of this file is still being read. The older file
+    /// must be read first, because the rotation may have split a line between the two files.
     bool waitsForOlderFile(const std::string& path)
     {
         const auto waiting = m_olderFiles.find(path);
@@ -91,7 +93,7 @@ private:
                 addFile(path, path, sink);
                 continue;
             }
-            if (m_files.erase(path) > 0) { // it did not exist before
+            if (m_files.erase(path) > 0) { // the folder was missing, so it was treated as a file
                 sink.setState(path, session::LiveNode::State::Connected, {});
             }
             for (const auto& file : filesBelow(path)) {
@@ -117,13 +119,13 @@ private:
         }
     }
 
-    FollowPlan m_plan; ///< without the commands and pipes that have a reader
+    FollowPlan m_plan; ///< commands and pipes are removed once they have a reader
     std::optional<support::process::Watchdog> m_watchdog;
     FileFingerprints m_known;
     std::vector<std::unique_ptr<LogReader>> m_streams;
     std::map<std::string, std::unique_ptr<LogReader>> m_files;
     std::vector<std::string> m_newFiles; ///< added by the current scan
-    std::map<std::string, std::string> m_olderFiles; ///< the file that each unread file continues
+    std::map<std::string, std::string> m_olderFiles; ///< maps each unread file to its predecessor
     std::chrono::steady_clock::time_point m_nextScan;
     bool m_wasFull = false;
 };
@@ -143,7 +145,8 @@ LogReader::Activity LogReader::poll()
         const bool waits =
             m_state == State::Connected && now - m_lastWhole > std::chrono::seconds(1);
         if (waits) {
-            m_why.clear(); // It would be told again when the line is complete.
+            // Otherwise the old reason would be reported again once the line is complete.
+            m_why.clear();
         }
         const std::pair shown(*m_state, waits ? "the last line is not complete yet" : m_why);
         if (std::exchange(m_reported, shown) != shown) {
@@ -216,7 +219,8 @@ void LogReader::setState(State state, std::string why)
 {
     m_state = state;
     m_why = std::move(why);
-    m_lastWhole = Clock::now(); // or a partial line would hide the news
+    // Restart the timer, or poll() could replace `why` with its message about an incomplete line.
+    m_lastWhole = Clock::now();
 }
 
 void LogReader::reportRemark(std::string text)

@@ -21,18 +21,19 @@ std::size_t sourceHashOf(const TextLine& line)
     return line.source.empty() ? noReplaySource : std::hash<std::string_view>()(name);
 }
 
-/// Ignores the prefix except for its time, because Compose pads names to the longest one so far.
+/// Hashes the line's text and the timestamp in its prefix. The rest of the prefix is ignored,
+/// because Compose pads container names to the longest name so far.
 std::size_t contentHashOf(const TextLine& line)
 {
     return std::hash<std::string_view>()(line.text)
         + static_cast<std::size_t>(line.stamp.value_or(Timestamp{}).time.count());
 }
 
-/// Returns the length of the longest beginning of `later` with which `earlier` ends, by the
-/// algorithm of Knuth, Morris and Pratt.
+/// Returns the length of the longest prefix of `later` that is a suffix of `earlier`, using the
+/// Knuth-Morris-Pratt algorithm.
 std::size_t overlapLength(std::span<const std::size_t> earlier, std::span<const std::size_t> later)
 {
-    std::vector<std::size_t> borders(later.size() + 1); // of each beginning, by its length
+    std::vector<std::size_t> borders(later.size() + 1); // KMP's table, by prefix length
     const auto extend = [&](std::size_t length, std::size_t hash) {
         while (length > 0 && later[length] != hash) {
             length = borders[length];
@@ -87,7 +88,8 @@ void ReplayFilter::add(std::string_view text)
         const bool isExpected = replay.isAtNext && replay.next < replay.lines.size()
             && replay.lines[replay.next] == hash;
         if ((isExpected || line.stamp || findTimestamp(line.text)) && replay.takeOccurrence(hash)) {
-            takeHeld(replay); // The lines before a repeated line are old too.
+            // Drop the held lines: they precede a replayed line, so they are old too.
+            takeHeld(replay);
             return;
         }
         if (replay.next == 0 && !replay.hasNewLines && replay.held.size() < replay.lines.size()) {
@@ -98,7 +100,8 @@ void ReplayFilter::add(std::string_view text)
     pass(source, &replay, hash, text);
 }
 
-/// Past the limit, only the hash is kept. So many known lines in a row are almost surely repeated.
+/// Holds a line back until it is clear whether the line is a replay. Beyond maxHeldBytes, only the
+/// hash is kept, because so many known lines in a row are almost certainly a replay.
 void ReplayFilter::hold(Replay& replay, Hash line, std::string_view text)
 {
     const bool fits = m_heldBytes + text.size() < maxHeldBytes;

@@ -50,8 +50,9 @@ private:
     std::string m_block;
 };
 
-/// Starts a command again after it has failed: its host may be late, or reboot. A command that
-/// follows a container is also started again after it has succeeded.
+/// Reads the output of a command. Restarts the command after a failure, because its host may be
+/// booting or rebooting. A command that follows a container is restarted even after a successful
+/// exit.
 class CommandLogReader final : public LogReader
 {
 public:
@@ -75,7 +76,8 @@ public:
 private:
     static constexpr std::chrono::seconds minBackoff{1};
     static constexpr std::chrono::seconds maxBackoff{30};
-    /// A command prints its old lines at once, so a pause of this length ends them.
+    /// A restarted command prints its old lines without delay, so a pause of this length ends the
+    /// replay.
     static constexpr std::chrono::seconds replayPause{2};
     static constexpr std::size_t tailBytes = 200;
 
@@ -112,7 +114,7 @@ private:
     Activity handleExit(support::process::Process::ExitStatus ending)
     {
         const auto detail = m_stderr.empty() ? "" : " (" + m_stderr + ")";
-        // Behind "2>&1", the last words of ssh are a part of the output.
+        // With "2>&1", ssh's error message is at the end of stdout instead of on stderr.
         constexpr int statusOfSsh = 255;
         const bool endsWithRefusal =
             ending.status == statusOfSsh && m_stderr.empty() && isRefusedLogin(m_outputTail);
@@ -141,7 +143,7 @@ private:
             : fmt::format("the command failed with {} {} and is started again{}",
                           ending.signal != 0 ? "signal" : "status",
                           ending.signal != 0 ? ending.signal : ending.status, detail);
-        if (m_backoff == minBackoff) { // one remark for a series of failures
+        if (m_backoff == minBackoff) { // report only the first of consecutive failures
             reportRemark(why);
         }
         return retry(why);
@@ -176,11 +178,11 @@ private:
     support::process::Program m_program;
     const support::process::Watchdog& m_watchdog;
     std::unique_ptr<support::process::Process> m_process;
-    std::string m_stderr; ///< its last line, or the line that refused the login
+    std::string m_stderr; ///< the last line on stderr, or the line that reported a refused login
     std::string m_outputTail; ///< the last bytes that the running process has printed
     Clock::time_point m_nextStart;
     std::chrono::seconds m_backoff = minBackoff;
-    std::optional<Clock::time_point> m_lastOutput; ///< of the running process
+    std::optional<Clock::time_point> m_lastOutput; ///< when the running process last printed
     ReplayFilter m_replays;
 };
 

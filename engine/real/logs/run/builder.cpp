@@ -84,8 +84,7 @@ void addAfterword(RunDraft& runDraft, EventRef after, DraftEvent entry, std::str
     }
 }
 
-/// Adds the starts and the crashes that a line tells, and brings the facts into the order of the
-/// trace.
+/// Adds facts for the starts and crashes that lines report, and sorts all facts into trace order.
 void orderRaftFacts(RunDraft& runDraft)
 {
     const auto byRank = [&](const RunBuilder::EventFacts& one,
@@ -115,7 +114,7 @@ void orderRaftFacts(RunDraft& runDraft)
     if (std::ranges::is_sorted(runDraft.facts, byRank)) {
         return;
     }
-    // Facts are large, so each is moved once.
+    // Facts are large, so sort their indices, and move each fact only once.
     std::vector<std::pair<std::uint32_t, std::uint32_t>> places;
     places.reserve(runDraft.facts.size());
     for (const auto& each : runDraft.facts) {
@@ -154,7 +153,8 @@ void countLines(RunDraft& runDraft)
     for (const auto& each : runDraft.clocks) {
         hasFact[each.event.value] = true;
     }
-    // The events of one line follow each other.
+    // Counts distinct lines. The events of one line are adjacent, so comparing with the last
+    // location suffices.
     struct LineCount
     {
         std::uint64_t lines = 0;
@@ -175,7 +175,7 @@ void countLines(RunDraft& runDraft)
         if (entry.node && entry.resolution != 0) {
             withTimeAndNode.add(entry.location);
         }
-        // A violation points at a line that has its own entry.
+        // Do not count a violation: it refers to a line that already has its own event.
         if (hasFact[++mark] || (entry.kind != Kind::Note && entry.kind != Kind::Violation)) {
             withFacts.add(entry.location);
         }
@@ -399,8 +399,8 @@ void RunBuilder::appendText(EventRef eventRef, std::string_view text)
     if (!eventRef) {
         return;
     }
-    // The store copies a text unless it was the last. So with two nodes that write stack traces at
-    // the same time, only the limit keeps this linear.
+    // join() copies the text unless it was the last one stored. If two nodes write interleaved
+    // stack traces, each call copies, and only this size limit prevents quadratic cost.
     auto& own = (*m_draft)[eventRef].text;
     if (own.size() + text.size() < longestEventText / 4) {
         auto& texts = m_draft->archive->texts;

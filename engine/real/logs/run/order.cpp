@@ -11,7 +11,8 @@ namespace {
 
 using trace::Kind;
 
-constexpr Duration importedStep = std::chrono::milliseconds(1); ///< in a run without times
+/// The time between successive events in a run without timestamps.
+constexpr Duration importedStep = std::chrono::milliseconds(1);
 constexpr Duration coarseGrain = std::chrono::milliseconds(100);
 constexpr std::size_t maxShiftRounds = 64;
 constexpr Duration largestShift = latestStamp / 4;
@@ -22,7 +23,8 @@ bool shareLine(const DraftEvent& one, const DraftEvent& other)
         && one.location.input == other.location.input;
 }
 
-/// By the lanes of cause and effect: how much later the effect's clock must at least be set.
+/// Maps a pair of lanes (cause, effect) to a min clock shift. The effect's lane must be shifted at
+/// least this much more than the cause's lane, so that no effect precedes its cause.
 using RequiredShifts = std::map<std::pair<std::size_t, std::size_t>, Duration>;
 
 RequiredShifts shiftNeedsOf(const RunDraft& runDraft)
@@ -49,8 +51,8 @@ RequiredShifts shiftNeedsOf(const RunDraft& runDraft)
     return needs;
 }
 
-/// Finds the least constant shifts with which no effect precedes its cause. If there are none, as
-/// with a clock that drifts or jumps, no lane is shifted.
+/// Shifts each lane by the smallest constant such that no effect precedes its cause. If no such
+/// constants exist, for example because a clock drifts or jumps, no lane is shifted.
 void shiftLanes(RunDraft& runDraft)
 {
     const auto needs = shiftNeedsOf(runDraft);
@@ -71,7 +73,7 @@ void shiftLanes(RunDraft& runDraft)
     for (const auto& each : needs) {
         linked.insert({each.first.first, each.first.second});
     }
-    // Most clocks are taken to be right.
+    // Assume that most clocks are correct, so subtract the median shift.
     std::vector<Duration> sorted;
     std::ranges::transform(linked, std::back_inserter(sorted),
                            [&](auto lane) { return shifts[lane]; });
@@ -81,7 +83,8 @@ void shiftLanes(RunDraft& runDraft)
     }
 }
 
-/// Merges the lanes. Of the lanes whose next event has all its causes, the earliest goes on.
+/// Merges the lanes into one order. A lane's next event is ready once all its causes are placed,
+/// and the earliest ready event is placed next.
 class LaneMerger
 {
 public:
@@ -166,7 +169,8 @@ private:
         }
     }
 
-    /// Every lane waits for another. The link that is most against the clocks is given up.
+    /// Breaks a cycle in which each lane waits for an event of another lane. Drops the dependency
+    /// that contradicts the timestamps most.
     void breakCircle()
     {
         std::vector<EventRef> awaits(m_heads.size());
@@ -200,7 +204,7 @@ private:
         offer(worst);
     }
 
-    /// The other end of a message, for which there is no line.
+    /// Adds the send or receipt that has no log line, for a message whose other end is `known`.
     EventRef addInferredEnd(DraftEvent& known, Kind kind)
     {
         known.inferred = true;
@@ -247,7 +251,9 @@ private:
         }
     }
 
-    using Ready = std::pair<Duration, std::uint64_t>; ///< the delay, and below it the mark
+    /// An event's time, and a tie-breaker: its value from orderByTerms() in the upper 32 bits, and
+    /// its EventRef in the lower 32 bits.
+    using Ready = std::pair<Duration, std::uint64_t>;
 
     RunDraft& m_draft;
     std::vector<std::uint32_t> m_delays;
@@ -255,13 +261,13 @@ private:
     std::vector<bool> m_placed;
     std::vector<bool> m_awaited;
     std::priority_queue<Ready, std::vector<Ready>, std::greater<>> m_ready;
-    std::set<std::pair<EventRef, std::size_t>>
-        m_waiting; ///< an event, and a lane that waits for it
+    std::set<std::pair<EventRef, std::size_t>> m_waiting; ///< pairs of an event and a waiting lane
     Duration m_now = Duration::min();
     std::size_t m_brokenCircles = 0;
 };
 
-/// Spreads events that have one time only because their stamps are coarse. False if there are none.
+/// Spreads events that share a coarse timestamp, such as a whole second, over that interval.
+/// Returns false if no event was moved.
 bool spreadCoarseTimes(RunDraft& runDraft)
 {
     bool spread = false;
@@ -294,7 +300,8 @@ bool spreadCoarseTimes(RunDraft& runDraft)
     return spread;
 }
 
-/// A move within the grain of a stamp is no correction.
+/// Reports how far each lane's times were corrected. An event that moved by less than its
+/// timestamp's resolution does not count as corrected.
 void reportCorrections(RunDraft& runDraft)
 {
     std::vector<trace::ClockCorrection> lanes(runDraft.laneCount());
@@ -342,7 +349,8 @@ bool orderEvents(RunDraft& runDraft, const Progress& progress)
                 "Events with the same coarse time are spread over it, in their order.");
         }
     }
-    // A lane that was shifted back may begin before all stamps.
+    // Make the first event time 0. A lane that was shifted back may begin before the earliest
+    // timestamp.
     const auto first = runDraft.order.empty() ? Duration{} : runDraft[runDraft.order.front()].at;
     runDraft.beginning += first;
     runDraft.ranks.resize(runDraft.size() + 1);

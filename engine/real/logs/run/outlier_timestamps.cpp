@@ -1,4 +1,5 @@
-/// A lane keeps its order, so one stamp that is hours ahead would take all later lines with it.
+/// Each lane keeps its order, so one timestamp that is hours ahead would move all later lines of
+/// the lane. This file repairs such timestamps.
 
 #include "engine/real/logs/input/zones.h"
 #include "engine/real/logs/run/draft.h"
@@ -9,15 +10,16 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Threads and buffers bring lines out of order by less than this.
+/// Threads and buffering normally reorder lines by less than this time.
 constexpr Duration usualDisorder = std::chrono::minutes(1);
 constexpr Duration slackOfZones = std::chrono::minutes(5);
 constexpr std::size_t maxOddInARow = 3;
 
-/// The events with a stamp that one file gives one lane.
+/// The timestamped events of one lane from one file.
 using StampedEntries = std::vector<DraftEvent*>;
 
-/// The first step back that is the difference of two time zones; zero if there is none.
+/// Returns the first backward jump in time that matches a time zone difference, or zero if there is
+/// none.
 QuarterHours zoneStepIn(const StampedEntries& all)
 {
     for (std::size_t i = 1; i < all.size(); ++i) {
@@ -31,13 +33,14 @@ QuarterHours zoneStepIn(const StampedEntries& all)
     return {};
 }
 
-/// Two loggers may take turns, each in its own zone. Moves the rarer one's lines, and returns them.
+/// Handles a file in which two loggers with different time zones alternate. Moves the lines of the
+/// rarer logger to the other logger's zone, and returns those lines.
 StampedEntries joinZones(const StampedEntries& all)
 {
     const auto zone = zoneStepIn(all);
     std::array<StampedEntries, 2> sides{StampedEntries{all.front()}, StampedEntries()};
     std::size_t turns = 0;
-    QuarterHours apart{}; // how far the second side is ahead
+    QuarterHours apart{}; // how far sides[1] is ahead of sides[0]
     for (std::size_t i = 1; zone != QuarterHours() && i < all.size(); ++i) {
         const auto step = all[i]->stamp - all[i - 1]->stamp;
         if (abs(abs(step) - zone) < slackOfZones) {
@@ -61,7 +64,8 @@ StampedEntries joinZones(const StampedEntries& all)
     return rarer;
 }
 
-/// The few stamps without which the others are in order.
+/// Returns the few timestamps that are out of order, such that the others are in order without
+/// them.
 StampedEntries outliersIn(const StampedEntries& all)
 {
     const auto falls = [&](std::size_t from, std::size_t to) {
@@ -108,7 +112,7 @@ void repairOutlierTimestamps(RunDraft& runDraft)
         }
     }
     reconcileTimeZones(files, &DraftEvent::stamp);
-    // Vector clocks, and not the file, give the order of their lanes.
+    // With vector clocks, the lines of a file need not be in time order, so there are no outliers.
     if (!runDraft.clocks.empty()) {
         return;
     }

@@ -8,7 +8,7 @@ namespace {
 
 using trace::Kind;
 
-/// The ends that may belong together, each kind in the order of adding.
+/// Sends and receipts that may be paired with each other. Each list is in the order of insertion.
 struct EndGroup
 {
     std::vector<EventRef> sends;
@@ -56,16 +56,18 @@ void pairWithNewest(const RunDraft& runDraft, const EndGroup& group)
     }
 }
 
-/// Pairs the loose ends that agree in their key, and in the nodes that are compared.
+/// Pairs the unpaired sends and receipts that have the same key. `bySender` and `byReceiver` select
+/// which nodes must match too.
 void pairBy(const RunDraft& runDraft, bool bySender, bool byReceiver)
 {
     using Key = std::tuple<std::uint32_t, NodeId, NodeId>;
-    std::vector<std::pair<Key, std::uint32_t>> ends; // with the index in unpairedEnds
+    std::vector<std::pair<Key, std::uint32_t>> ends; // each key with its index in unpairedEnds
     for (std::uint32_t i = 0; i < runDraft.unpairedEnds.size(); ++i) {
         const auto& end = runDraft.unpairedEnds[i];
         const auto& entry = runDraft[end.event];
         const bool sends = entry.kind == Kind::Send;
-        // A node that is not compared must not be named by the other end.
+        // Take an end only in the pass that compares its peer. An end without a peer is taken only
+        // in a pass that ignores the peer.
         const bool compared = sends ? byReceiver : bySender;
         if (isLoose(entry) && compared == static_cast<bool>(entry.peer)
             && (end.key != 0 || bySender || byReceiver)) {
@@ -84,7 +86,7 @@ void pairBy(const RunDraft& runDraft, bool bySender, bool byReceiver)
         if (i + 1 < ends.size() && ends[i + 1].first == ends[i].first) {
             continue;
         }
-        // If nothing was lost, the order says more than clocks that may disagree.
+        // If no message was lost, FIFO order is more reliable than the clocks of different nodes.
         const bool whole = group.sends.size() == group.receipts.size() && !runDraft.oneClock;
         const bool comparable = runDraft.oneClock || runDraft.archive->hasTimes;
         (group.lossy && !whole && comparable ? pairWithNewest : pairInOrder)(runDraft, group);
@@ -94,10 +96,11 @@ void pairBy(const RunDraft& runDraft, bool bySender, bool byReceiver)
     }
 }
 
-/// A send that names no receiver gets a copy for each further receipt of its key.
+/// Treats a send without a receiver as a broadcast: copies the send for each further receipt with
+/// the same key.
 void copyBroadcasts(RunDraft& runDraft)
 {
-    std::unordered_map<std::uint32_t, EventRef> broadcasts; // none: the key is not unique
+    std::unordered_map<std::uint32_t, EventRef> broadcasts; // EventRef {} if sends share the key
     for (const auto& end : runDraft.unpairedEnds) {
         if (end.key != 0 && runDraft[end.event].kind == Kind::Send && !runDraft[end.event].peer) {
             const auto known = broadcasts.emplace(end.key, end.event);

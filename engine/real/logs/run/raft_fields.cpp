@@ -6,7 +6,8 @@ namespace {
 
 using describe::Facet;
 
-/// What has been set of one node's state. Most lines repeat it.
+/// Sets the Raft fields of one node's state. It remembers the current values and skips unchanged
+/// ones, because most lines repeat them.
 class RaftFieldSetter
 {
 public:
@@ -14,7 +15,7 @@ public:
     {
         const bool restarts = runDraft[eventRef].kind == trace::Kind::Restart;
         const bool risen = facts.term && m_term && *facts.term > *m_term;
-        // Nobody leads after a stop or a restart, or in another term, even if no line says so.
+        // A node no longer leads after a stop, a restart or a term change, even if no line says so.
         const bool forgets = restarts || ((risen || facts.stops) && m_role == RaftRole::Leader);
         const auto role = facts.role ? facts.role
             : forgets                ? std::optional(RaftRole::Unknown)

@@ -14,8 +14,8 @@ namespace {
 
 using analysis::checkers::raft::Action;
 
-/// Why a rule is not checked, by analysis::checkers::raft::Rule. The log may well have the
-/// evidence, in words that were not recognised.
+/// The reason why each rule is not checked, indexed by analysis::checkers::raft::Rule. The texts
+/// say "recognised", because the log may contain the evidence in an unknown wording.
 constexpr std::array<std::string_view, analysis::checkers::raft::ruleCount> missingEvidence{
     "no leader with its term was recognised", "no vote with its term was recognised",
     "no node's own term was recognised twice", "for no vote are the ends of both logs known",
@@ -62,13 +62,14 @@ void fillFact(analysis::checkers::raft::NodeFact& fact, const RaftFacts& reporte
     } else if (reported.timedOut) {
         fact.action = Action::Campaign;
     } else if (fact.vote && reported.candidateTerm) {
-        // Only a line that names the candidate's log is certain to be the moment of the vote.
+        // Count a grant only if the line also describes the candidate's log. Other lines may repeat
+        // an earlier vote.
         fact.action = Action::Grant;
         fact.peer = fact.vote;
     }
 }
 
-/// Gives the facts of a run to Raft's rules, and writes what they find into the run.
+/// Feeds the facts of a run to the checker of Raft's rules, and adds the verdicts to the run.
 class RaftRuleChecker
 {
 public:
@@ -164,7 +165,8 @@ private:
     {
         bool leads = false;
         bool hasOtherRoles = false;
-        bool lacksTerm = false; ///< no line has stated that of its lead yet
+        /// true if no line has stated the term of its current leadership yet
+        bool lacksTerm = false;
         std::optional<std::uint64_t> term{};
         std::optional<RaftRole> role{};
     };
@@ -180,7 +182,8 @@ private:
         }
     }
 
-    /// A log without a single start may be one that leaves them out.
+    /// Returns true if any line reports a start. Otherwise, the program may not log its restarts at
+    /// all.
     static bool showsStarts(const RunBuilder& builder)
     {
         return std::ranges::any_of(builder.facts(), [&](const RunBuilder::EventFacts& each) {
@@ -188,7 +191,8 @@ private:
         });
     }
 
-    /// A win gets the term of its campaign's first line. That may be one less, but is so for all.
+    /// Gives a win the term that the node logged for its campaign. That term may be one too low,
+    /// but the error is then the same for all nodes.
     void carryTerm(analysis::checkers::raft::NodeFact& fact)
     {
         auto& term = m_members[fact.node].term;
@@ -200,9 +204,10 @@ private:
         }
     }
 
-    /// An inferred column may hold the term of a message, or one before a change. So it counts only
-    /// in the first line of a lead that has it. Without the role, that line must agree with the
-    /// last one before the win. A JSON key also counts in each line that changes the role.
+    /// Drops an inferred term unless it is reliable. An inferred column may hold the term of a
+    /// message, or the term before a change. So the term counts only in the first line of a
+    /// leadership that has a term. If that line has no role, its term must equal the last term
+    /// before the win. A term from a JSON key also counts in each line that changes the role.
     void weighTerm(analysis::checkers::raft::NodeFact& fact, const RaftFacts& reported)
     {
         auto& member = m_members[fact.node];
@@ -233,8 +238,9 @@ private:
         return m_builder.facts()[place.value - 1];
     }
 
-    /// A finding about one node needs two lines of that node. Returns the reason why the two lines
-    /// may only share a lane, or an empty string.
+    /// Checks that the two lines of a finding about one node really come from the same node.
+    /// Returns the reason why they may come from different nodes that share a lane, or an empty
+    /// string.
     [[nodiscard]] std::string
     whyLinesAreOfTwoNodes(const analysis::checkers::Verdict& verdict) const
     {
@@ -248,7 +254,8 @@ private:
             : "";
     }
 
-    /// A folder may still hold a node's file from an earlier run.
+    /// Returns true if the verdict compares two nodes whose files are more than a minute apart. A
+    /// folder may still hold a node's file from an earlier run.
     [[nodiscard]] bool areOfTwoTimes(const analysis::checkers::Verdict& verdict) const
     {
         if (!verdict.event || !verdict.earlier) {
@@ -285,7 +292,8 @@ private:
     RunBuilder& m_builder;
     analysis::checkers::raft::RaftRuleChecker m_checker;
     bool m_onlyCampaignsHaveTerms;
-    std::uint64_t m_factCount = 0; ///< Fact::place is the number in RunBuilder::facts(), from 1
+    /// NodeFact::position is the index in RunBuilder::facts() plus 1
+    std::uint64_t m_factCount = 0;
     std::map<NodeId, Member> m_members;
 };
 

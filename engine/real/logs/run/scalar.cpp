@@ -80,7 +80,7 @@ Scalar scalarOfText(std::string_view text)
     if (text == "true" || text == "false") {
         return text == "true";
     }
-    // An id such as 007 or 1e5 stays what it is.
+    // An id such as 007 or 1e5 stays a string.
     const auto digits = text.substr(text.starts_with('-') ? 1 : 0);
     if (digits.empty() || digits.find_first_not_of("0123456789.") != std::string_view::npos
         || (digits.size() > 1 && digits[0] == '0' && digits[1] != '.')) {

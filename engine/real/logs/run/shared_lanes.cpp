@@ -8,7 +8,7 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// True if the importer knows the member, and has found another excerpt of its log.
+/// Returns true if the line begins another excerpt of the same member's log.
 bool beginsExcerpt(const RaftFacts& facts)
 {
     return facts.seam != analysis::checkers::raft::Action::None;
@@ -18,7 +18,7 @@ bool beginsExcerpt(const RaftFacts& facts)
 class OverlapDetector
 {
 public:
-    /// Returns the evidence, or an empty string.
+    /// Adds a line. Returns a description of the overlap that it reveals, or an empty string.
     std::string add(const RunBuilder& builder, const RunBuilder::EventInfo& line,
                     const RaftFacts& facts)
     {
@@ -39,11 +39,11 @@ private:
     std::optional<RunBuilder::EventInfo> m_last; ///< the last line with a timestamp
 };
 
-/// Searches the facts of one lane for two won campaigns with the same term.
+/// Detects a lane that campaigns for and wins the same term twice, which one node cannot do.
 class DoubleWinDetector
 {
 public:
-    /// Returns the evidence, or an empty string.
+    /// Adds a line's facts. Returns a description of the double win, or an empty string.
     std::string add(const RaftFacts& facts)
     {
         if (beginsExcerpt(facts)) {
@@ -88,7 +88,8 @@ bool hasOtherWriter(const RunBuilder& builder, NodeId node)
     return false;
 }
 
-/// Returns an empty string if the nodes can be told apart, or if no node says that it leads.
+/// Returns the reason why one lane may hold the lines of several nodes. Returns an empty string if
+/// the nodes can be told apart, or if no node reports that it leads.
 std::string whyLanesAreShared(const RunBuilder& builder)
 {
     std::map<NodeId, std::pair<OverlapDetector, DoubleWinDetector>> lanes;

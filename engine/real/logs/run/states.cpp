@@ -27,7 +27,7 @@ describe::Tone toneOfRole(std::string_view role)
                                                                  : Tone::Neutral;
 }
 
-/// Nothing if the field has too many values for a role.
+/// Returns an enum of the field's values, or null if the field has too many values to be a role.
 describe::ShapePtr roleShapeOf(const RunDraft& runDraft, std::uint32_t field)
 {
     NameTable names;
@@ -38,7 +38,8 @@ describe::ShapePtr roleShapeOf(const RunDraft& runDraft, std::uint32_t field)
             return nullptr;
         }
     }
-    // A query about Raft may name a role that this run lacks.
+    // For Raft, include all of Raft's roles, because a query may name a role that never occurs in
+    // this run.
     const auto isRafts = [&](std::size_t i) {
         return std::ranges::count(raftRoleNames, names[i]) > 0;
     };
@@ -69,7 +70,8 @@ void encodeSetting(const Scalar& value, const describe::Shape& shape, Bytes& byt
     }
 }
 
-/// Fills the log, and colours the lanes. Each field is a part of its node's state.
+/// Writes the nodes' states to the StateLog, and records the role bands of the lanes. Each field is
+/// stored as a separate part of its node's state.
 class StateWriter
 {
 public:
@@ -81,7 +83,7 @@ public:
         , m_lanes(trace.lanes(), m_shape)
         , m_members(members,
                     {Life::NotStarted,
-                     std::vector(m_shape->fields.size(), Bytes(1, '\0'))}) // none, or unknown
+                     std::vector(m_shape->fields.size(), Bytes(1, '\0'))}) // 0: no value
     {
     }
 
@@ -110,8 +112,8 @@ public:
         });
     }
 
-    /// The state of a node stays as its last line left it. But once another node leads a later
-    /// epoch, its lane must no longer show it as a leader.
+    /// Ends the leader band of a node whose log has ended, once another node leads a later epoch.
+    /// The node's state still keeps the values of its last line.
     void endBandsOfEndedLogs(const std::map<NodeId, EventId>& lastEvents)
     {
         auto& track = m_trace.lanes();
@@ -137,8 +139,8 @@ private:
         std::vector<Bytes> fields;
     };
 
-    /// A log begins anywhere. So a node has been up from the run's first event on, unless its own
-    /// first event is its start.
+    /// Records the initial states. A log can begin at any time, so a node counts as up from the
+    /// run's first event, unless its own first event is a start.
     void begin()
     {
         std::vector<std::optional<Kind>> firsts(m_members.size());
@@ -216,7 +218,7 @@ private:
     trace::LaneRecorder m_lanes;
     std::uint64_t m_changesSeen = 0;
     std::map<NodeId, trace::LaneChange> m_leaders;
-    std::vector<Member> m_members; ///< by id
+    std::vector<Member> m_members; ///< indexed by NodeId
 };
 
 } // namespace
@@ -246,7 +248,7 @@ describe::ShapePtr stateShapeOf(const RunDraft& runDraft)
         }
         state.fields.push_back({runDraft.fieldNames[field], shape, facet});
     }
-    // Role and epoch come first, whichever line came first.
+    // Put the role and epoch fields first, regardless of the order in which lines set them.
     std::ranges::stable_sort(state.fields, {}, [](const describe::FieldShape& field) {
         return field.facet == describe::Facet::Role ? 0
             : field.facet == describe::Facet::Epoch ? 1

@@ -1,4 +1,5 @@
-/// Where stamps are equal or missing, the election of a term comes before the lines of later terms.
+/// This file orders events whose timestamps are equal or missing: the election of a term comes
+/// before the lines of later terms.
 
 #include "engine/real/logs/run/draft.h"
 
@@ -9,7 +10,7 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// A line with a role waits for the win of the term before its own.
+/// Orders each node's first role line of a term after the last win of an earlier term.
 void waitForEarlierTerms(RunDraft& runDraft)
 {
     std::map<std::uint64_t, EventRef> wins;
@@ -20,7 +21,7 @@ void waitForEarlierTerms(RunDraft& runDraft)
             continue;
         }
         const auto before = std::exchange(terms[runDraft[mark].lane], *facts.term);
-        if (before > *facts.term) { // Then terms are no clock.
+        if (before > *facts.term) { // A term has decreased, so terms cannot order the events.
             return;
         }
         if (before < *facts.term) {
@@ -42,8 +43,9 @@ Duration shiftedStamp(RunDraft& runDraft, EventRef eventRef)
     return runDraft[eventRef].stamp + runDraft.lane(runDraft[eventRef].lane).shift;
 }
 
-/// The lowest term that is won or campaigned for, at each time whose order is in doubt. One file
-/// has an order of its own, which counts unless its wins contradict it.
+/// Returns, for each timestamp whose events have an uncertain order, the lowest term that is won or
+/// campaigned for. The line order of a single file is trusted, unless its wins are out of term
+/// order.
 std::map<Duration, std::uint64_t> lowestTermsByTime(RunDraft& runDraft)
 {
     const bool isOneFile = runDraft.archive->files.size() == 1;

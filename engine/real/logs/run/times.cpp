@@ -7,7 +7,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// The time that is nearest to `near`, of all that a stamp without a day or a year can mean.
+/// Completes a timestamp that lacks the date or the year. Returns the possible time that is closest
+/// to `near`.
 Duration completedStamp(const DraftEvent& entry, Duration near)
 {
     using namespace std::chrono;
@@ -27,8 +28,9 @@ Duration completedStamp(const DraftEvent& entry, Duration near)
     return best;
 }
 
-/// A stamp is completed by the one before it on its lane; the first by the run's fullest stamp.
-/// Returns whether a lane's stamps jump.
+/// Fills in missing dates and years from the previous timestamp of the same lane. A lane's first
+/// timestamp uses `fullest`, the run's most complete timestamp. Returns true if the timestamps of
+/// any lane jump.
 bool completeStamps(RunDraft& runDraft, const DraftEvent& fullest)
 {
     using namespace std::chrono;
@@ -57,8 +59,9 @@ bool completeStamps(RunDraft& runDraft, const DraftEvent& fullest)
     return jumps;
 }
 
-/// An event without a stamp follows the one before it in its file, where that says anything. The
-/// first ones of a lane stand at its first stamp.
+/// Gives times to events without a timestamp. Such an event gets the previous timestamp of its
+/// file, if the file's order is meaningful for it. Without a shared clock, the leading events of a
+/// lane get the lane's first timestamp.
 void fillMissingStamps(RunDraft& runDraft)
 {
     const DraftEvent* before = nullptr;
@@ -82,14 +85,14 @@ void fillMissingStamps(RunDraft& runDraft)
     }
 }
 
-/// Merges the events that several files have added to each member's lane. Those of a file without
-/// times stand at the end.
+/// Sorts each member's lane by time, to merge the events from several files. The events of a file
+/// without timestamps come last.
 void sortLanes(RunDraft& runDraft)
 {
     const auto end = std::ranges::max(runDraft.archive->entries, {}, &DraftEvent::stamp).stamp;
     for (std::size_t number = 1; number < runDraft.members.size(); ++number) {
         auto& lane = runDraft.members[number];
-        std::map<std::uint32_t, Duration> newest; // by file
+        std::map<std::uint32_t, Duration> newest; // the latest timestamp so far of each file
         std::vector<std::pair<Duration, EventRef>> order;
         for (auto mark = lane.first; mark; mark = runDraft[mark].next) {
             if (runDraft[mark].resolution != 0) {

@@ -5,8 +5,9 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Finds the messages in vector clocks. An entry that rises names an event of another node. The
-/// senders are those of these events that no other of them knows.
+/// Derives messages from vector clocks. If an event's clock has a higher entry for another node
+/// than before, that entry identifies an event of the other node. Each such event is a direct
+/// sender, unless it happened before another of these events.
 class VectorClockAnalyser
 {
 public:
@@ -38,7 +39,8 @@ public:
                 findSenders(stamped);
             }
         }
-        // Receipts come first: a line that receives and sends is a receipt with a send after it.
+        // Add receipts first, so that a line that both receives and sends becomes a receipt
+        // followed by a send.
         for (auto& arrow : m_arrows) {
             arrow.receipt = endAt(arrow.receipt, trace::Kind::Deliver, arrow.from, content);
         }
@@ -64,7 +66,7 @@ private:
     struct Arrow
     {
         NodeId from;
-        EventRef send; ///< none if the log lacks that event
+        EventRef send; ///< none if the sending event is not in the log
         EventRef receipt;
     };
 
@@ -73,7 +75,8 @@ private:
         return std::span(m_draft.ticks).subspan(clock.begin, clock.end - clock.begin);
     }
 
-    /// A lane that has a count twice has restarted, and keeps the order of its lines.
+    /// Sorts a lane by the node's own counter. If a counter value occurs twice, the node has
+    /// restarted, and the lane keeps its line order.
     void sortLane(std::size_t number)
     {
         auto& stamped = m_lanes[number];
@@ -100,7 +103,7 @@ private:
         stamped = std::move(sorted);
     }
 
-    /// The one event with that count.
+    /// Returns the event of the entry's node that has the entry's counter value, or null.
     [[nodiscard]] const ClockedEvent* eventOf(const ClockEntry& tick) const
     {
         const auto number = m_draft.laneNumber(tick.node);
@@ -129,7 +132,8 @@ private:
                 m_risen.emplace_back(tick, eventOf(tick));
             }
         }
-        // An event has a greater sum than all that it knows.
+        // Visit causally later events first. An event's clock has a greater sum than the clock of
+        // every event that happened before it.
         std::ranges::stable_sort(m_risen, std::ranges::greater{}, [](const auto& each) {
             return each.second ? each.second->sum : 0;
         });
@@ -146,7 +150,8 @@ private:
         }
     }
 
-    /// Turns the line's note into an end of a message, or adds one beside it.
+    /// Turns the line's note into a send or a receipt. If the line already is a send or receipt,
+    /// adds another event next to it.
     EventRef endAt(EventRef line, trace::Kind kind, NodeId peer, ContentId content)
     {
         auto mark = line;
@@ -168,8 +173,9 @@ private:
 
     RunDraft& m_draft;
     std::vector<std::vector<ClockedEvent>> m_lanes;
-    std::map<std::size_t, std::vector<ClockedEvent>> m_restarted; ///< lanes, ordered by count
-    std::vector<std::uint64_t> m_known; ///< by lane: what the present lane knows of it
+    /// The events of each restarted lane, sorted by counter.
+    std::map<std::size_t, std::vector<ClockedEvent>> m_restarted;
+    std::vector<std::uint64_t> m_known; ///< the current lane's latest known counter of each lane
     std::vector<std::pair<ClockEntry, const ClockedEvent*>> m_risen;
     std::vector<Arrow> m_arrows;
 };

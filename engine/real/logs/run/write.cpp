@@ -13,10 +13,12 @@ namespace {
 
 using trace::Kind;
 
-/// A shape in a file may have 10,000 parts.
+/// Limits the size of the card's shapes, because a shape in a trace file may have at most 10,000
+/// parts.
 constexpr std::size_t maxCardParts = 9'000;
 
-/// Reads its entry only when somebody asks.
+/// The payload of an imported event. It refers to the PayloadStore, and encodes the data only on
+/// demand.
 class ImportedPayload final : public node::Payload
 {
 public:
@@ -56,7 +58,7 @@ public:
         } else {
             writer.text(own.text);
         }
-        // The members of trace::Logged.
+        // Append the members of trace::Logged.
         writer.text(file());
         writer.varint(own.location.line);
         writer.text(m_archive->topics[own.topic]);
@@ -82,7 +84,7 @@ private:
     std::shared_ptr<const PayloadStore> m_archive;
 };
 
-/// n2 comes before n10.
+/// Compares names with their trailing numbers as numbers, so n2 comes before n10.
 bool precedesByName(std::string_view one, std::string_view other)
 {
     const auto parts = [](std::string_view name) {
@@ -109,7 +111,8 @@ trace::Channel channelOfEntry(const DraftEvent& entry)
                                        : static_cast<trace::Channel>(entry.detail);
 }
 
-/// One alternative for each name, with all fields that occur under that name.
+/// Returns a variant with one alternative for each message name. An alternative has all fields that
+/// occur in any message of that name.
 describe::ShapePtr variantOfKinds(const PayloadStore& archive, const std::vector<bool>& used)
 {
     NameTable names;
@@ -138,8 +141,8 @@ describe::ShapePtr variantOfKinds(const PayloadStore& archive, const std::vector
     return records.empty() ? nullptr : std::make_shared<const describe::Shape>(std::move(variant));
 }
 
-/// Fills the card's shapes of messages, requests and replies, and tags each entry with its
-/// alternative there.
+/// Fills in the card's variants of messages, requests and replies. Sets each event's tag to the
+/// index of its alternative.
 void describeContents(RunDraft& runDraft)
 {
     auto& archive = *runDraft.archive;
@@ -192,7 +195,7 @@ trace::RunInfo aboutOfDraft(RunDraft& runDraft, const describe::ShapePtr& state)
     return about;
 }
 
-/// The files that gave an event, or a line that is listed as not understood.
+/// Returns the files that produced an event, or that have an unparsed line in the report.
 std::vector<std::string> filesOfDraft(const RunDraft& runDraft)
 {
     const auto& all = runDraft.archive->files;
@@ -269,7 +272,7 @@ public:
         }
     }
 
-    std::vector<std::uint32_t> ids; ///< by mark
+    std::vector<std::uint32_t> ids; ///< the EventId of each EventRef
 
 private:
     node::PayloadPtr payloadOf(EventRef eventRef)

@@ -17,7 +17,8 @@ using SpanKind = TracedSpan::Kind;
 
 constexpr std::size_t noSpan = ~std::size_t{0};
 
-/// More traces at once than this are shown without an operation.
+/// The max number of client lanes. Each concurrent trace needs one; further traces are shown
+/// without a client operation.
 constexpr std::size_t maxTraceLanes = 200;
 
 auto identityOfSpan(const TracedSpan& span)
@@ -25,7 +26,8 @@ auto identityOfSpan(const TracedSpan& span)
     return std::tie(span.trace, span.id, span.shared, span.service, span.kind);
 }
 
-/// Zipkin reports a span in pieces, and exporters send some twice.
+/// Merges the records of the same span. Zipkin reports a span in pieces, and exporters may send a
+/// span twice.
 void mergeSpanPieces(std::vector<TracedSpan>& spans)
 {
     std::ranges::stable_sort(spans, {}, identityOfSpan);
@@ -99,7 +101,7 @@ private:
     struct Step
     {
         Duration time;
-        std::int64_t rank; ///< at one time, outer spans begin first and end last
+        std::int64_t rank; ///< breaks ties in `time`: outer spans begin first and end last
         std::size_t span;
         StepKind what;
     };
@@ -117,8 +119,8 @@ private:
         EventRef end{};
     };
 
-    /// Client and server may share an id. Then the server is the client's child, and the parent of
-    /// what it does.
+    /// Links each span to its parent. A client span and a server span may share an id. The server
+    /// span is then the client span's child, and the parent of the server's further spans.
     void findParents()
     {
         const auto key = [](const TracedSpan& span) { return std::tie(span.trace, span.id); };
@@ -153,7 +155,8 @@ private:
         }
     }
 
-    /// Parents come first. A span without a time stands at its parent's, and a circle is opened.
+    /// Computes the depth and start of each span, parents first. A span without a timestamp gets
+    /// its parent's start. A cycle of parents is broken by dropping one link.
     void findTimes()
     {
         constexpr std::int64_t onPath = -1;
@@ -182,7 +185,8 @@ private:
         }
     }
 
-    /// The earliest span of a trace that has no parent is its operation.
+    /// Adds a client operation for each trace. The operation is the trace's earliest span without a
+    /// parent.
     void addOperations()
     {
         std::vector<std::size_t> roots;
@@ -242,7 +246,7 @@ private:
                         || m_spans[i].kind == SpanKind::Consumer)));
     }
 
-    /// A client whose server has no span of its own, such as a database.
+    /// Returns true if the span calls a service that records no spans, such as a database.
     [[nodiscard]] bool callsUntraced(std::size_t i) const
     {
         const auto& span = m_spans[i];
@@ -259,14 +263,16 @@ private:
         return parent != noSpan && !m_spans[i].follows && !isQueued;
     }
 
-    /// Whether the caller got an answer. One that gave up earlier did not.
+    /// Returns true if the caller received this span's response. A caller whose span is shorter
+    /// must have timed out.
     [[nodiscard]] bool returns(std::size_t i) const
     {
         const auto& length = m_spans[i].length;
         return isCalled(i) && isAwaited(i) && length && m_spans[m_links[i].parent].length >= length;
     }
 
-    /// A span without times leaves its children to its parent.
+    /// Computes the critical path of each operation. The children of a span without times count as
+    /// children of that span's parent.
     void addPaths()
     {
         std::vector<std::size_t> order(m_spans.size());
@@ -295,8 +301,9 @@ private:
         }
     }
 
-    /// An operation that failed tells its cause itself. Of other traces, the failed spans without a
-    /// failed child are told, once for each service and name.
+    /// Adds episodes for failed spans in traces whose operation did not fail; a failed operation
+    /// already reports its cause. Only spans without a failed child count, and each pair of service
+    /// and span name gets one episode.
     void addHiddenFailures()
     {
         std::set<std::string_view> failedTraces;
@@ -415,15 +422,15 @@ private:
         }
         if (step.what == StepKind::Call && !m_links[link.parent].begin
             && m_links[link.parent].parent != noSpan && callsOut(m_spans[link.parent])) {
-            m_links[link.parent].begin = mark; // The call is the beginning of a client's span.
+            m_links[link.parent].begin = mark; // A client span begins with its call.
         }
     }
 
-    std::vector<TracedSpan> m_spans; ///< by trace and id
+    std::vector<TracedSpan> m_spans; ///< sorted by trace and id
     RunBuilder& m_builder;
     std::vector<Link> m_links;
     std::vector<Step> m_steps;
-    std::map<std::string_view, RequestId> m_operations; ///< by trace
+    std::map<std::string_view, RequestId> m_operations; ///< keyed by trace id
     std::string m_text;
 };
 

@@ -8,8 +8,9 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Lengths are true on any clock, but starts only within a service. A callee that cannot have run
-/// when its clock says is put in the middle of its caller.
+/// Returns the child's start relative to its parent's start. Durations are reliable on any clock,
+/// but start times are comparable only within one service. If clock skew puts a callee outside its
+/// call, the callee is centred in the caller's span.
 Duration startInParent(const SpanTree::Span& parent, const SpanTree::Span& child)
 {
     const auto start = child.start - parent.start;
@@ -20,7 +21,7 @@ Duration startInParent(const SpanTree::Span& parent, const SpanTree::Span& child
     return child.isCalled && isSkewed ? room / 2 : start;
 }
 
-/// By so much a child may seem to end after what has waited for it.
+/// Returns how much later a child may appear to end than the span that waited for it.
 Duration slackInSpan(const SpanTree::Span& parent, Duration child)
 {
     return std::min(parent.length / 100, child / 2);
@@ -28,15 +29,16 @@ Duration slackInSpan(const SpanTree::Span& parent, Duration child)
 
 } // namespace
 
-/// A span while the walk goes back through it. Times are from the root's start.
+/// The state of one span while segmentsOf() walks backwards through it. Times are relative to the
+/// root's start.
 struct SpanTree::Visit
 {
     std::size_t span = 0;
-    std::vector<ChildInterval> children{}; ///< not passed yet
+    std::vector<ChildInterval> children{}; ///< the children that the walk has not reached yet
     Duration start{};
-    Duration lowerBound{}; ///< its start, or that of an ancestor that began later
+    Duration lowerBound{}; ///< the latest start of the span and its ancestors
     bool isOfFailedTry = false;
-    std::optional<std::size_t> later{}; ///< the child from which the walk has come back
+    std::optional<std::size_t> later{}; ///< the child that the walk has just left
 };
 
 SpanTree::SpanTree(std::vector<Span> spans, std::vector<node::WaitCard>& rows)
@@ -77,7 +79,7 @@ std::vector<SpanTree::ChildInterval> SpanTree::childrenOf(const Span& parent) co
         const auto& span = m_spans[each.span];
         auto* before = std::exchange(newest[{span.traced->name, span.node}], &each);
         if (before != nullptr && m_spans[before->span].traced->failed && before->to <= each.from) {
-            // A try that reached nobody may not say whom it called.
+            // An attempt that reached no server may not record its callee, so it matches any retry.
             const auto callee = calleeOf(m_spans[before->span]);
             before->nextTry =
                 !callee || callee == calleeOf(span) ? std::optional(each.span) : std::nullopt;
@@ -86,7 +88,8 @@ std::vector<SpanTree::ChildInterval> SpanTree::childrenOf(const Span& parent) co
     return all;
 }
 
-/// What a span did between two children on the path. Either may be missing.
+/// Classifies the span's own time between two children on the critical path: `earlier` and
+/// `visit.later`. Either child may be missing.
 analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit,
                                                      const ChildInterval* earlier) const
 {
@@ -105,7 +108,7 @@ analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit,
     }
     if (earlier != nullptr && m_spans[earlier->span].isCalled) {
         const auto& callee = m_spans[earlier->span];
-        // If only the caller has failed, the answer may never have come.
+        // If the caller failed but the callee succeeded, the response may never have arrived.
         return span.traced->failed && !callee.traced->failed
             ? analysis::requests::PathSegment{Is::Silence, span.node, callee.node, begin}
             : analysis::requests::PathSegment{Is::Travel, callee.node, span.node,
@@ -117,8 +120,9 @@ analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit,
     return {Is::Silence, span.node, span.remote, begin};
 }
 
-/// Back from a span's end into the child that ended last, and on from that child's start. A file
-/// may nest its spans to any depth, so this does not recurse.
+/// Returns the critical path. The walk goes back from a span's end into the child that ended last,
+/// and continues from that child's start. It uses an explicit stack, because a file may nest spans
+/// to any depth.
 std::vector<analysis::requests::PathSegment> SpanTree::segmentsOf(std::size_t root) const
 {
     std::vector<analysis::requests::PathSegment> segments;
@@ -160,8 +164,9 @@ std::vector<analysis::requests::PathSegment> SpanTree::segmentsOf(std::size_t ro
     return segments;
 }
 
-/// The deepest failure that came up through failed spans. Of equally deep ones the first counts,
-/// because later ones may be its effects: a call that was cancelled, or one that was to undo.
+/// Returns the root cause of a failure: the deepest failed span whose ancestors all failed. Among
+/// equally deep spans, the first one counts. Later failures may be its effects, such as a cancelled
+/// call or a failed compensation.
 analysis::requests::Wait SpanTree::failureOf(std::size_t root)
 {
     struct FailedSpan

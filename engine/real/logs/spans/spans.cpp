@@ -15,7 +15,7 @@ namespace {
 
 constexpr Duration spanMicrosecond = std::chrono::microseconds(1);
 
-/// The spans of a document. Without a span's id, or where the text ends in it, it is `unread`.
+/// Collects the spans of one document. A span that is truncated or lacks an id goes to `unread`.
 struct DocumentSpans
 {
     std::uint32_t input = 0;
@@ -33,7 +33,8 @@ struct DocumentSpans
     }
 };
 
-/// Hexadecimal ids come in either case, and with or without their zeros. Base64 stays as it is.
+/// Normalises an id. A hexadecimal id is converted to lower case and loses its leading zeros. A
+/// Base64 id stays unchanged.
 std::string spanIdOf(Json json)
 {
     auto id = json.text();
@@ -49,7 +50,8 @@ Json eitherMember(Json json, std::string_view one, std::string_view other)
     return json[one] ? json[one] : json[other];
 }
 
-/// "CLIENT", "client" or "SPAN_KIND_CLIENT"; or OpenTelemetry's number.
+/// Parses a span kind such as "CLIENT", "client", "SPAN_KIND_CLIENT" or OpenTelemetry's enum value
+/// "3".
 TracedSpan::Kind spanKindOf(std::string_view word)
 {
     using enum TracedSpan::Kind;
@@ -73,7 +75,8 @@ std::optional<Duration> spanLengthOf(Json json)
     return stamp ? std::optional(stamp->time) : std::nullopt;
 }
 
-/// The value in a list of {key, value}, in the forms of OpenTelemetry and of Jaeger.
+/// Returns the value for `key` in a list of {key, value} objects, in the format of OpenTelemetry or
+/// Jaeger.
 Json spanAttribute(Json list, std::string_view key)
 {
     for (const auto each : list) {
@@ -87,7 +90,8 @@ Json spanAttribute(Json list, std::string_view key)
 
 std::string remoteOfSpan(Json attributes)
 {
-    // OpenTelemetry has renamed two of these keys, and both generations are in use.
+    // OpenTelemetry has renamed "peer.service" and "db.system". The old and new keys are both in
+    // use.
     for (const auto* key :
          {"service.peer.name", "peer.service", "db.system.name", "db.system", "messaging.system"}) {
         if (const auto found = spanAttribute(attributes, key)) {
@@ -173,7 +177,8 @@ TracedSpan jaegerSpanOf(Json json, std::string service)
     return span;
 }
 
-/// A download, one trace, or a list of traces.
+/// Collects the spans of Jaeger's JSON: a download with a "data" member, one trace, or a list of
+/// traces.
 void harvestJaeger(Json json, DocumentSpans& harvest)
 {
     if (json["data"]) {
@@ -192,7 +197,7 @@ void harvestJaeger(Json json, DocumentSpans& harvest)
     }
 }
 
-/// A list of spans, or a list of such lists.
+/// Collects the spans of Zipkin's JSON: a list of spans, or a list of such lists.
 void harvestZipkin(Json list, DocumentSpans& harvest)
 {
     for (const auto json : list.isArray() ? list : Json()) {
@@ -219,7 +224,8 @@ void harvestZipkin(Json list, DocumentSpans& harvest)
 
 using SpanHarvester = void (*)(Json, DocumentSpans&);
 
-/// Whether the start of the input has a span, or the beginning of one, with that member.
+/// Recognises the format if the start of the input contains a span, even a truncated one, and the
+/// JSON key `member`.
 FormatMatch fitsSpans(const InputFile& input, SpanHarvester harvester, std::string_view member)
 {
     JsonTree tree;

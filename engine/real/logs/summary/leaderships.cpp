@@ -9,21 +9,22 @@ namespace {
 using namespace std::chrono_literals;
 using analysis::checkers::raft::Action;
 
-/// Election timeouts are at most ten seconds, so campaigns further apart are of two elections.
+/// Election timeouts are at most ten seconds, so campaigns that are further apart than this belong
+/// to different elections.
 constexpr Duration gapOfCampaigns = 30s;
 constexpr Duration gapOfPreVotes = 15s;
-/// The lines of two nodes about one moment are at most this far apart.
+/// The max time between the lines in which two nodes report the same event.
 constexpr Duration sameMoment = 3s;
 constexpr Duration longestStop = 60s;
 constexpr Duration calmAfterFull = 1h;
 constexpr Duration gapOfClusters = 5min;
 
-// These bound the work for a hostile log.
+// These limits bound the work for a hostile log.
 constexpr std::size_t maxPeers = 8;
 constexpr std::size_t leadershipsSearched = 4;
 constexpr std::size_t maxWaitingCampaigns = 1'000;
 
-/// Reads the facts in the order of the trace.
+/// Finds leaderships, campaigns and elections by reading the Raft facts in trace order.
 class LeadershipFinder
 {
 public:
@@ -51,13 +52,13 @@ private:
     {
         std::optional<RaftRole> role{};
         std::optional<std::uint64_t> term{};
-        bool hasOtherRoles = false; ///< than leader
-        bool isDeposed = false; ///< a column still calls it the leader
+        bool hasOtherRoles = false; ///< true if the node has logged a role other than leader
+        bool isDeposed = false; ///< true if a role column still says "leader" after a step-down
         std::optional<std::size_t> leads{};
         std::optional<std::size_t> campaign{};
-        bool announced = false; ///< its campaign has no role yet
+        bool announced = false; ///< true if the node has announced a campaign, but no role since
         NodeId follows{};
-        bool knowsLeader = false; ///< since `boot`
+        bool knowsLeader = false; ///< true if the node has known a leader since `boot`
         CitedLine last{};
         CitedLine boot{};
         CitedLine stop{};
@@ -82,7 +83,8 @@ private:
                 m_found.campaigns[*member.campaign].leadership = newest();
             }
         }
-        // A supervisor goes on as before when it has started its database again.
+        // If the node still has the same role well after a shutdown, it has not stopped. A
+        // supervisor such as Patroni has only restarted its database.
         if (member.stop.clue == ElectionClue::Shutdown && facts.role && facts.role == member.role
             && !facts.term && line.at - member.stop.at > sameMoment) {
             member.stop = {};
@@ -199,7 +201,7 @@ private:
         }
     }
 
-    /// Errors in quick succession are reported once.
+    /// Records a fatal error. Errors in quick succession are reported only once.
     void addFatalError(const CitedLine& line, Member& member)
     {
         if (!member.fatalError || line.at - member.fatalError.at > longestStop) {
@@ -217,13 +219,14 @@ private:
             all, line.peer, [](const UnreachablePeer& each) { return each.last.peer; });
         if (line.clue == ElectionClue::Reached) {
             all.erase(known, known == all.end() ? known : std::next(known));
-        } else if (isStopping(member, line)) { // It closes its own connections.
+        } else if (isStopping(member, line)) { // a stopping node closes its own connections
             return;
         } else if (known != all.end()) {
             *known = {line.at - known->last.at > longestStop ? line : known->first, line};
         } else if (all.size() < maxPeers) {
             all.push_back({line, line});
-            // A candidate finds out when it asks for votes.
+            // A candidate notices an unreachable peer only when it requests votes, so add the peer
+            // to the running campaign.
             if (member.campaign
                 && (member.role == RaftRole::Candidate || member.role == RaftRole::PreCandidate)) {
                 auto& own = m_found.campaigns[*member.campaign].unreached;
@@ -242,7 +245,7 @@ private:
         return recent;
     }
 
-    /// Each member logs the change, and it is told once.
+    /// Records a membership change. Every member logs the change, but it is reported only once.
     void addMembership(const CitedLine& line, Member& member)
     {
         if (std::exchange(m_memberships[line.peer], line.clue) != line.clue) {
@@ -268,14 +271,15 @@ private:
         }
     }
 
-    /// Whether the line shows that its node no longer leads.
+    /// Returns true if the line shows that its writer no longer leads.
     [[nodiscard]] static bool deposes(const CitedLine& line, const RaftFacts& facts,
                                       const Leadership& leadership)
     {
         if (facts.term && leadership.term && *facts.term > *leadership.term) {
             return facts.role || !facts.termIsGuess;
         }
-        // The lines of a winner can stand a little after those of a node that names it.
+        // Another node may name the winner shortly before the winner's own last lines as a
+        // candidate. Such lines do not end the leadership.
         return facts.role.value_or(RaftRole::Leader) != RaftRole::Leader
             && (leadership.isFirstHand || leadership.isImplied
                 || line.at - leadership.begin.at > sameMoment);
@@ -307,8 +311,9 @@ private:
         member.term = facts.term ? facts.term : member.term;
     }
 
-    /// A node that has followed for a while since its last campaign has had a leader. Unless a line
-    /// has named that one, it need not be the newest that is known.
+    /// Handles a node that campaigns again after it has been a follower for a while. The node must
+    /// have had a leader in that time. If no line has named that leader, the newest known
+    /// leadership may be outdated.
     void noteEarlierCampaign(const CitedLine& line, Member& member)
     {
         const auto* last = member.campaign ? &m_found.campaigns[*member.campaign] : nullptr;
@@ -329,7 +334,7 @@ private:
     void addCampaign(const CitedLine& line, const RaftFacts& facts, Member& member)
     {
         const bool announces = facts.action == Action::Campaign || facts.timedOut;
-        // A column of roles says "candidate" in each line of a campaign.
+        // A role column says "candidate" in every line of a campaign, which is not a new campaign.
         const bool repeats = !announces && member.role == facts.role && !facts.ballot
             && (!facts.term || facts.term == member.term);
         const bool goesOn = member.announced || repeats
@@ -358,7 +363,7 @@ private:
         }
     }
 
-    /// A campaign for a term that has been won already belongs to that election.
+    /// If the campaign is for a term that has already been won, adds it to that election.
     void joinIfLate(std::size_t place)
     {
         const auto& campaign = m_found.campaigns[place];
@@ -382,7 +387,8 @@ private:
         member.knowsLeader = true;
         if (member.leads && m_found.all[*member.leads].isFirstHand) {
             m_confirmed = *member.leads + 1 == m_found.all.size() ? line : m_confirmed;
-            // What seemed to end it has not.
+            // The node still leads, so an earlier line that seemed to end its leadership did not,
+            // unless that line was a crash.
             auto& leadership = m_found.all[*member.leads];
             leadership.end =
                 leadership.end.clue == ElectionClue::Fatal ? leadership.end : CitedLine();
@@ -396,7 +402,8 @@ private:
         claim(line.node, facts.term ? facts.term : ballot, line, true);
     }
 
-    /// Votes, and from them the campaigns of nodes whose own lines are missing.
+    /// Records a vote or a refusal. If the candidate's own lines are missing, infers its campaign
+    /// from the voter's line.
     void addVote(const CitedLine& line, const RaftFacts& facts, const Member& member)
     {
         const bool hears =
@@ -444,7 +451,8 @@ private:
         }
     }
 
-    /// The node must have led, though no line has said so.
+    /// Records a leadership that a line only implies. For example, a node that reports a lost
+    /// quorum must have been the leader.
     void imply(NodeId node, std::optional<std::uint64_t> term, const CitedLine& line)
     {
         const auto recent =
@@ -470,13 +478,14 @@ private:
         }
     }
 
-    /// The known leadership that a line is about.
+    /// Returns the index of the known leadership that matches a line's leader and term, if any.
     [[nodiscard]] std::optional<std::size_t>
     leadershipOf(NodeId node, std::optional<std::uint64_t> term, bool isFirstHand)
     {
         if (const auto known = term ? m_byTerm.find(*term) : m_byTerm.end();
             known != m_byTerm.end()) {
-            // After a start or a new campaign, the same term is one of another cluster.
+            // If the node wins the same term again after a restart or a new campaign, the win
+            // belongs to another cluster.
             const auto& leadership = m_found.all[known->second];
             const auto& member = m_members[node];
             const bool isAnew = isFirstHand
@@ -493,7 +502,8 @@ private:
         return isLast ? std::optional(m_found.all.size() - 1) : std::nullopt;
     }
 
-    /// What a node says of a leader can be out of date.
+    /// Returns true if another node's statement that `node` leads is outdated, because a newer
+    /// leader is already known.
     [[nodiscard]] bool isStale(NodeId node, std::optional<std::uint64_t> term,
                                const CitedLine& line) const
     {
@@ -542,7 +552,8 @@ private:
         }
     }
 
-    /// Without terms, nodes whose lines all come much later may be those of another cluster.
+    /// Returns true if the new leader and the line's writer may belong to another cluster than the
+    /// last leader, because their logs begin much later. This is used only if the line has no term.
     [[nodiscard]] bool areStrangers(NodeId node, const CitedLine& line) const
     {
         const auto isLate = [this](NodeId each) {
@@ -583,7 +594,8 @@ private:
         for (const auto place : campaigns) {
             const auto& campaign = m_found.campaigns[place];
             const auto* last = series.empty() ? nullptr : &m_found.campaigns[series.back().back()];
-            // A candidate that has yielded still waits for the end of its election.
+            // A candidate that became a follower and soon campaigns again, with no new leader in
+            // between, is still in the same election.
             const bool waits = last != nullptr && last->node == campaign.node && last->yielded
                 && !campaign.boot && campaign.line.at - last->line.at < gapOfPreVotes
                 && campaign.leadership == last->leadership && last->ballot && !last->preVote;
@@ -602,7 +614,8 @@ private:
         }
     }
 
-    /// Without a stamp or a term, nothing ties a campaign to the win in another node's file.
+    /// Returns true if the campaign cannot be ordered relative to the win: the campaign is in
+    /// another node's file, and has neither a timestamp nor a term.
     [[nodiscard]] bool isUnplaced(const Campaign& campaign, const Leadership& leadership) const
     {
         return !m_builder.hasTimes() && !campaign.ballot && !campaign.term
@@ -641,12 +654,13 @@ private:
     const RunBuilder& m_builder;
     LeadershipHistory m_found;
     std::map<NodeId, Member> m_members;
-    std::map<std::uint64_t, std::size_t> m_byTerm; ///< the newest leadership of each
-    std::vector<std::size_t> m_pending; ///< campaigns without an election
-    std::map<NodeId, ElectionClue> m_memberships; ///< the last change of each
+    std::map<std::uint64_t, std::size_t> m_byTerm; ///< the newest leadership of each term
+    std::vector<std::size_t> m_pending; ///< the campaigns that belong to no election yet
+    /// the last change of each member: added or removed
+    std::map<NodeId, ElectionClue> m_memberships;
     CitedLine m_full;
     CitedLine m_confirmed; ///< the newest line that names the newest leader
-    bool m_isOutdated = false; ///< an election with an unknown winner has come since
+    bool m_isOutdated = false; ///< true if an election with an unknown winner followed m_confirmed
 };
 
 } // namespace

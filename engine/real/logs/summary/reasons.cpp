@@ -12,9 +12,10 @@ using namespace std::chrono_literals;
 using explain::episodes::LogGap;
 using explain::episodes::LoggedReason;
 
-/// How long before an election a line can be its reason, unless the leader's own order decides.
+/// The max time by which a clue can precede the election that it explains. The line that ends the
+/// former leader's leadership has no such limit.
 constexpr Duration reachOfClues = 60s;
-/// A shorter delay does not outlast the usual election timeout of one second.
+/// The min delay that can explain an election, given the usual election timeout of one second.
 constexpr Duration minDelay = 500ms;
 constexpr Duration slackOfDelays = 2s;
 constexpr std::size_t delaysSearched = 64;
@@ -22,7 +23,7 @@ constexpr std::size_t lastLinesSearched = 3;
 constexpr std::size_t contextLinesSearched = 40;
 constexpr std::size_t contextLinesOfNode = 2;
 
-/// How long the disk or the heartbeat was late, by the line's own words.
+/// Returns the duration that a line about a slow disk or a late heartbeat states, or zero.
 Duration delayIn(std::string_view text)
 {
     for (const std::string_view cue : {"exceeded-duration", "timeout for", "duration of", "took"}) {
@@ -32,14 +33,15 @@ Duration delayIn(std::string_view text)
         if (const auto delay = parseDuration(word)) {
             return *delay;
         }
-        if (FormatScanner scan; scan(word, "%dm%d")) { // Go's "1m2.5s"
+        if (FormatScanner scan; scan(word, "%dm%d")) { // Go writes "1m2.5s"
             return std::chrono::minutes(std::min<std::uint64_t>(scan.number(0), 1'000) + 1);
         }
     }
     return {};
 }
 
-/// Tries the reasons from the most to the least direct evidence.
+/// Finds the reason for one election. Tries the possible reasons in order, from the most direct
+/// evidence to the least direct.
 class ReasonFinder
 {
 public:
@@ -56,7 +58,8 @@ public:
                 m_campaigns.push_back(&campaign);
             }
         }
-        // Another candidate may have been alone in missing the leader.
+        // Prefer a campaign with the candidate's own lines, and then the winner's campaign. A
+        // losing candidate may have been the only node that lost contact with the leader.
         const auto weight = [this](const Campaign* each) {
             return (each->isFirstHand() ? 2 : 0)
                 + (m_winner != nullptr && each->node == m_winner->node ? 1 : 0);
@@ -102,7 +105,8 @@ private:
         return m_former == nullptr || m_former->isImplied || line.rank > m_former->begin.rank;
     }
 
-    /// The newest of these lines before the election's end, unless it is old.
+    /// Returns the newest of these lines before the election's end, unless that line is too old to
+    /// explain the election.
     [[nodiscard]] CitedLine recentOf(const std::vector<CitedLine>& lines) const
     {
         const auto after = std::ranges::upper_bound(lines, m_end.rank, {}, &CitedLine::rank);
@@ -164,7 +168,8 @@ private:
         return logs::lineBefore(m_builder, node, line);
     }
 
-    /// Where no reader knows the program's words, the leader's last lines may have the usual ones.
+    /// Searches the former leader's last lines for common phrases about a shutdown or a lost
+    /// quorum. This is the fallback for programs whose messages no importer knows.
     bool lastLeaderLines()
     {
         if (m_former == nullptr || m_builder.hasClues()) {
@@ -186,7 +191,8 @@ private:
         return false;
     }
 
-    /// A leader logs a delay when it is over, which may be after the election.
+    /// Looks for a slow disk or late heartbeats on the former leader. A leader logs a delay when
+    /// the delay ends, which may be after the election.
     bool delay()
     {
         const auto lines =
@@ -219,7 +225,8 @@ private:
         return line && give(LoggedReason::Request, {line});
     }
 
-    /// The leader was well until a node came that had campaigned in vain.
+    /// Detects a disruptive node: a node that has campaigned repeatedly without winning deposes a
+    /// healthy leader with its higher term.
     bool higherTerm()
     {
         if (m_former == nullptr || !m_former->deposedBy || m_campaigns.empty()
@@ -227,7 +234,9 @@ private:
             return false;
         }
         const auto& deposed = m_former->deposedBy;
-        const auto& first = *m_campaigns.front(); // Another node may have passed its term on.
+        // The first candidate need not be the sender of the higher term, because another node may
+        // have passed the term on.
+        const auto& first = *m_campaigns.front();
         std::size_t campaigns = 0;
         for (const auto* each : m_campaigns) {
             const bool isBefore = each->line.at + each->line.resolution < deposed.at;
@@ -242,7 +251,8 @@ private:
         return campaigns > 1 && give(LoggedReason::HigherTerm, {first.line, deposed}, first.node);
     }
 
-    /// Then the candidate missed a leader that had stepped down for another reason.
+    /// Returns true if a higher term deposed the former leader before this campaign. The
+    /// candidate's timeout is then only a consequence, not the reason.
     [[nodiscard]] bool isDeposedEarlier() const
     {
         return m_former != nullptr && m_former->deposedBy
@@ -257,7 +267,8 @@ private:
             || campaign->line.at - campaign->boot.at >= reachOfClues) {
             return false;
         }
-        // A log of unknown words does not show whether the node has had a leader in earlier terms.
+        // Without known messages, the log does not show whether the node had a leader in earlier
+        // terms. Only a campaign up to term 1 then counts as the first.
         const bool isFirst = campaign->ballot.value_or(campaign->term.value_or(0)) <= 1
             || (m_builder.hasClues() && (!campaign->ballot || timerLine()));
         return (campaign->trigger || (m_former == nullptr && isFirst))
@@ -293,7 +304,8 @@ private:
             && give(LoggedReason::HeartbeatsStopped, {m_campaign->trigger}, m_campaign->node);
     }
 
-    /// The candidate's line that says that its timer ran out: the campaign's, or the one before.
+    /// Returns the candidate's line that reports an expired election timer: the campaign's first
+    /// line, or the line before it.
     [[nodiscard]] CitedLine timerLine() const
     {
         if (m_campaign != nullptr ? !m_campaign->isFirstHand() : m_begin.node != m_winner->node) {
@@ -317,7 +329,8 @@ private:
             return false;
         }
         give(LoggedReason::HeartbeatsStopped, {line}, line.node);
-        // Otherwise the node may never have heard of that leader.
+        // Name the former leader only if it led the directly preceding term, and for long enough.
+        // Otherwise, the candidate may never have heard of that leader.
         const auto own = m_campaign != nullptr ? m_campaign->term : std::nullopt;
         const auto term = own || m_winner == nullptr ? own : m_winner->term;
         m_result.namesFormer = m_former != nullptr && m_former->node != line.node
@@ -326,7 +339,8 @@ private:
         return true;
     }
 
-    /// A leader that hears of a higher term only from the winner does not know the reason.
+    /// Uses the reason that the former leader states for stepping down. If the leader only learns
+    /// of a higher term from the winner, its line does not explain the election.
     bool stepDown()
     {
         if (m_former == nullptr) {
@@ -355,7 +369,8 @@ private:
     void addContextOf(NodeId node, const CitedLine& end, bool wantsLastLine)
     {
         const auto last = lineBefore(node, end);
-        // A leader that has died wrote its last lines at any time before the election.
+        // A crashed leader may have written its last lines long before the election, so measure
+        // their age from its last line.
         const bool isFormer = m_former != nullptr && node == m_former->node;
         const auto isRelevant = [&](const CitedLine& line) {
             return line && isOfFormer(line) && (isFormer ? last : end).at - line.at < reachOfClues;
@@ -375,7 +390,8 @@ private:
         }
     }
 
-    /// A log may state the cause in words that were not recognised, so the reader gets the lines.
+    /// Adds earlier lines as context if the reason is unknown or incomplete. The log may state the
+    /// cause in a wording that was not recognised.
     void addContext()
     {
         const auto reason = m_result.reason;
@@ -406,7 +422,8 @@ private:
         return !first || m_builder.eventInfo(first).rank > m_end.rank;
     }
 
-    /// Names the log that could say more.
+    /// Records which node's log is missing, ends early or is silent, and could otherwise explain
+    /// the election.
     void addGap()
     {
         auto& result = m_result;
@@ -444,10 +461,11 @@ private:
     const Leadership* m_former;
     const Leadership* m_winner;
     std::vector<const Campaign*> m_campaigns;
-    const Campaign* m_campaign = nullptr; ///< the one that is explained
+    const Campaign* m_campaign = nullptr; ///< the campaign whose reason is searched
     CitedLine m_begin;
     CitedLine m_end;
-    CitedLine m_ending; ///< the former leader's own, if it came before the election's end
+    /// The line that ended the former leadership, if that line precedes the election's end.
+    CitedLine m_ending;
     ElectionExplanation m_result;
 };
 

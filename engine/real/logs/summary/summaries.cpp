@@ -42,8 +42,8 @@ std::string_view withoutLoggerPrefix(std::string_view text)
     return text.substr(prefix.search(text) ? prefix.group(0U).size() : 0);
 }
 
-/// Shortens a line for a quotation. The end of a long line is kept too, because it has the message
-/// after an unknown prefix, and the cause after a chain of errors.
+/// Shortens a line for a quotation by omitting its middle. The end is kept, because it holds the
+/// message after an unknown prefix, or the root cause after a chain of errors.
 std::string quotedText(std::string_view line)
 {
     const auto message = line.size() > longestQuoteWithPrefix ? withoutLoggerPrefix(line) : line;
@@ -57,7 +57,8 @@ std::string quotedText(std::string_view line)
         .append(message.substr(omitted));
 }
 
-/// From one stamp to the other, as if both were as coarse as the coarser one.
+/// Returns the time between two lines, rounded to the coarser resolution of their timestamps.
+/// Stores that resolution, but at least 1 ms, in `grain`.
 std::optional<Duration> timeBetween(const CitedLine& from, const CitedLine& to, Duration& grain)
 {
     if (from.resolution == Duration::zero() || to.resolution == Duration::zero()) {
@@ -118,7 +119,8 @@ private:
         }
     }
 
-    /// Without a successor, no election reports that the leader has given up its role.
+    /// Adds an episode if the last leader steps down. No later election exists that would report
+    /// this.
     void addLastStepDown(const Leadership& leadership)
     {
         using explain::episodes::LoggedReason;
@@ -195,8 +197,8 @@ private:
                 fmt::format("{}:{}", file.substr(file.rfind('/') + 1), seen.location.line)};
     }
 
-    /// The summary stands after `last`. The `context` is quoted too, but explains nothing, so its
-    /// lines keep their own episodes.
+    /// Adds the episode after the event `last`, and quotes `lines` and `context`. Context lines are
+    /// not evidence, so they can still get episodes of their own.
     void addSummary(LoggedEpisode episode, std::vector<CitedLine> lines, const CitedLine& last,
                     const std::vector<CitedLine>& context = {})
     {
@@ -268,11 +270,12 @@ private:
                 || (episode.campaigns > 1 && !episode.skipsTerms))) {
             const auto& former = m_found.all[*election.former];
             const auto& end = former.end.clue == ElectionClue::Fatal ? former.end : former.stepDown;
-            // A node that campaigns has stepped down at some earlier time.
+            // If the former leader's first line after its leadership is a campaign, it stepped down
+            // at an unknown earlier time.
             const bool isCampaign = std::ranges::any_of(election.campaigns, [&](std::size_t place) {
                 return m_found.campaigns[place].line.event == end.event;
             });
-            // No line has the time of a crash that only its recovery shows.
+            // If only the recovery reveals a crash, the time of the crash is unknown.
             if (end && !former.recovery && !isCampaign && mayPrecede(end, winner.begin)) {
                 episode.leaderless = timeBetween(end, winner.begin, episode.grain);
             }
@@ -281,7 +284,8 @@ private:
             return m_found.campaigns[place].line.node == winner.node
                 && m_found.campaigns[place].isFirstHand();
         };
-        // Between two campaigns it may have followed somebody.
+        // Measure only a single campaign, because the winner may have followed another leader
+        // between two campaigns.
         if (!episode.leaderless && std::ranges::count_if(election.campaigns, isOwn) == 1) {
             const auto first = std::ranges::find_if(election.campaigns, isOwn);
             episode.campaigned =
@@ -289,7 +293,8 @@ private:
         }
     }
 
-    /// The peers that the candidate failed to reach while it campaigned, and did not reach again.
+    /// Adds the peers that the candidate failed to reach during its campaigns, and did not reach
+    /// again.
     void addUnreached(const Election& election, LoggedEpisode& episode,
                       std::vector<CitedLine>& lines) const
     {
@@ -317,7 +322,8 @@ private:
         }
     }
 
-    /// Whether a term between the two leaders has no campaign in the lines.
+    /// Returns true if the log shows no campaign for the term after the former leader's, although
+    /// the new leader has a later term.
     [[nodiscard]] bool skipsTerms(const Election& election, const LoggedEpisode& episode) const
     {
         const auto next = episode.formerTerm.value_or(0) + 1;
@@ -328,7 +334,8 @@ private:
                });
     }
 
-    /// A node that starts asks for votes until it finds the leader.
+    /// Returns true if all campaigns come from nodes that have just started. Such a node requests
+    /// votes until it finds the leader, which is not worth reporting.
     [[nodiscard]] bool isRoutine(const Election& election) const
     {
         return std::ranges::all_of(election.campaigns, [&](std::size_t place) {
@@ -338,7 +345,8 @@ private:
         });
     }
 
-    /// The first leader's own line may be that of a win whose campaign was not recognised.
+    /// Returns the problems that were logged before the first known leader's own line. That line
+    /// may be the win of an election whose campaign was not recognised.
     [[nodiscard]] std::vector<CitedLine> problemsBefore(const Election& election) const
     {
         auto lines = m_found.all[election.winner.value_or(0)].isFirstHand
@@ -387,7 +395,7 @@ private:
             && (explanation.reason == explain::episodes::LoggedReason::Unknown
                 || !explanation.namesFormer)
             && election.former && std::ranges::all_of(election.campaigns, hasYielded)) {
-            return; // It has found the leader again.
+            return; // The candidates have found the existing leader again.
         }
         episode.reason = explanation.reason;
         episode.witness = explanation.witness;

@@ -1,4 +1,5 @@
-/// Infers from a log of somebody's Raft where its lines have the node, the term and the role.
+/// This file infers where the lines of an unknown Raft implementation have the node, the term and
+/// the role.
 
 #include "engine/real/logs/text/inference_sample.h"
 #include "engine/real/logs/text/labels.h"
@@ -21,7 +22,7 @@ constexpr std::size_t minLinesOfRun = 20;
 
 constexpr std::string_view roleWord = "(?i:follower|candidate|leader)";
 
-/// The pattern without its named groups.
+/// Returns the pattern with its named groups turned into non-capturing groups.
 std::string withoutNames(std::string pattern)
 {
     for (auto at = pattern.find("(?<"); at != pattern.npos; at = pattern.find("(?<", at + 1)) {
@@ -47,8 +48,8 @@ public:
 
     static constexpr int partsOfWin = 3;
 
-    /// Returns how much the mapping reads of the best line of a win: its role, its term and its
-    /// node each count as one part.
+    /// Returns how many of the three parts of a win (role, term and node) the mapping reads in the
+    /// best line that shows a leader.
     [[nodiscard]] int partsOfBestWin() const
     {
         int best = 0;
@@ -73,7 +74,8 @@ public:
         m_labels = labelsIn(texts);
         inferNode();
         inferGroup();
-        // The output of a test has several nodes, which would seem to be one.
+        // A test's output mixes several nodes. If the lines do not identify their node, inferred
+        // roles and terms would all be attributed to one node.
         if (share([](const InferenceLine& each) { return each.hasNode; }) < 0.3 && !m_hasOrigins
             && m_lines.back().run > 0) {
             inferEvidence();
@@ -94,7 +96,8 @@ public:
     }
 
 private:
-    /// The values of a pattern's group in each line, and where they stand.
+    /// The value that a pattern's group captures in each line. `share` is the fraction of lines
+    /// with a value, and `offset` is the value's mean position in the line.
     struct Column
     {
         std::string pattern{};
@@ -119,7 +122,7 @@ private:
             }));
     }
 
-    /// Whether any line matches, also one that fits no form.
+    /// Returns true if the pattern matches any line, including lines that fit no line format.
     [[nodiscard]] bool occurs(const std::string& source) const
     {
         auto pattern = Pattern::compile(source, Pattern::Anchors::Text);
@@ -175,7 +178,7 @@ private:
 
     void readAgain() { m_lines = m_sample.parse(m_mapping, m_selection); }
 
-    /// Few values, which come again and again.
+    /// Returns true if the column could name nodes: it has few distinct values, and they recur.
     static bool namesNodes(const Column& column, bool mayBeOne = false)
     {
         std::set<std::string_view> distinct;
@@ -196,7 +199,8 @@ private:
             && (changes > distinct.size() || found < maxInferredNodes);
     }
 
-    /// Nodes write side by side. The values of a count, such as a term, follow each other.
+    /// Returns true if the column's values are interleaved, as the lines of concurrent nodes are.
+    /// The values of a counter, such as a term, follow each other instead.
     [[nodiscard]] bool valuesOverlap(const Column& column) const
     {
         std::map<std::size_t, std::map<std::string_view, std::pair<std::size_t, std::size_t>>> runs;
@@ -221,8 +225,9 @@ private:
         return found < 2 * maxInferredNodes || spanned * 4 > maximum;
     }
 
-    /// A five-digit number may be a node's port, but also a log index or the id of a message's
-    /// wording. Only nodes run the same code, so that two of them write the same wording.
+    /// Returns true if a column of five-digit numbers is a log index or a message id rather than a
+    /// node's port. Nodes run the same code, so ports are assumed only if two values occur with the
+    /// same wording.
     [[nodiscard]] bool isSerialNumber(const Column& column) const
     {
         constexpr std::size_t digitsOfPort = 5;
@@ -250,7 +255,8 @@ private:
                 patterns.push_back(label.pattern + number);
             }
         }
-        // The number of a worker or a client is missing where Raft writes.
+        // Require the column in lines about Raft. The number of a worker or a client is missing
+        // from those lines.
         const auto ofRaft =
             columnOf("(?i)(?<word>leader|candidate|follower|term|vote|request|append)", "word");
         const auto isOfRaft = [&](const Column& column) {
@@ -272,13 +278,14 @@ private:
         return columns;
     }
 
-    /// A line names its writer before other nodes, so the first frequent column wins.
+    /// Infers the column that names the writer. A line names its writer before any other node, so
+    /// the leftmost frequent column is chosen.
     void inferNode()
     {
         m_hasOrigins = !m_mapping.oneClock && !originsOf(m_inputs).empty();
         const auto known = share([](const InferenceLine& each) { return each.hasNode; });
         const auto sentence = std::ranges::find(m_mapping.rules, nodeNameRule());
-        if (known > 0.3 && sentence == m_mapping.rules.end()) { // The form has it.
+        if (known > 0.3 && sentence == m_mapping.rules.end()) { // the format has a node
             m_node = nodeOfForm();
             return;
         }
@@ -291,7 +298,8 @@ private:
         }
         if (best == nullptr) {
             if (sentence != m_mapping.rules.end() && known > 0 && known < 0.3) {
-                // Where few lines name a node, "a vote from server 2" would make that the writer.
+                // If few lines name a node, exclude phrases such as "a vote from server 2", where
+                // the node is not the writer.
                 sentence->pattern.insert(0, "(?<!from |to |for )");
                 readAgain();
             }
@@ -307,7 +315,8 @@ private:
         inferOtherNode(R"(\b(?i:id|me)\W{1,3}(?<node>\d{1,2})\b)");
     }
 
-    /// The lines without that column may name their writer in another way.
+    /// Adds `pattern` as a second way to find the writer, for lines that lack the node column. The
+    /// pattern must agree with the column, and find only known nodes.
     void inferOtherNode(std::string pattern)
     {
         const auto column = columnOf(std::move(pattern), "node");
@@ -331,7 +340,8 @@ private:
         }
     }
 
-    /// A pattern for the node that the form reads, with the sign or the letter before it.
+    /// Returns a pattern for the node names that the line format reads, including the prefix before
+    /// the number. For example, "n1" gives `\bn\d+`.
     [[nodiscard]] std::string nodeOfForm() const
     {
         const auto line = std::ranges::find_if(m_lines, &InferenceLine::hasNode);
@@ -357,8 +367,8 @@ private:
         }
     }
 
-    /// How many lines the first tests have. In later ones, the nodes of earlier tests may still
-    /// write.
+    /// Returns the number of lines that belong to the first tests. Later tests are less reliable,
+    /// because nodes of earlier tests may still write there.
     [[nodiscard]] std::size_t earlyLines() const
     {
         constexpr std::size_t minimum = 80;
@@ -370,8 +380,9 @@ private:
         return end;
     }
 
-    /// A node that is a candidate right after it was the leader is a sign of a stale column. One
-    /// that leads again and again within a few lines is a sign that the word is about other nodes.
+    /// Returns true if the column plausibly holds the writer's role. A change from leader directly
+    /// to candidate suggests a stale column. A node that regains the lead within a few lines
+    /// suggests that the word refers to other nodes.
     [[nodiscard]] bool namesRoles(const Column& column) const
     {
         std::map<std::pair<std::size_t, std::string>, char> roles;
@@ -461,7 +472,9 @@ private:
         }
     }
 
-    /// A node's term hardly ever falls. Unless a key names it, most of its lines must repeat it.
+    /// Returns true if the column plausibly holds the writer's term. A term hardly ever decreases.
+    /// Unless the column has a key such as `term=`, its value must also often stay the same from
+    /// line to line.
     [[nodiscard]] bool namesTerms(const Column& column) const
     {
         std::map<std::pair<std::size_t, std::string>, std::uint64_t> terms;
@@ -503,7 +516,8 @@ private:
                 patterns.push_back(label.pattern + number);
             }
         }
-        // A later pattern is less sure to be the node's own term, so it must be far more frequent.
+        // The patterns are sorted by reliability, so a later pattern wins only if it matches more
+        // than twice as many lines.
         Column best;
         for (const auto& pattern : patterns) {
             if (auto column = columnOf(pattern, "term");
@@ -523,11 +537,11 @@ private:
             && share([](const InferenceLine& each) { return !each.term.empty(); }) < 0.5) {
             inferTermColumn();
         }
-        // The term may stand anywhere in the line with which a node takes the lead.
+        // In the line in which a node becomes leader, accept a term at any position.
         for (const auto& phrase : m_phrases) {
             const bool isOfRole = phrase.pattern.find("(?<role>") != std::string::npos
                 || std::ranges::count(phrase.sets, MeaningAssignment{"role", "leader"}) > 0;
-            // Its tests of the words before are slow, and needless within a word.
+            // The phrase's lookbehind assertions are slow, so try them only at word boundaries.
             const auto* start = phrase.pattern.starts_with("(?<![a-z,]") ? R"(\b)" : "";
             const auto column = columnOf(
                 !isOfRole
@@ -547,7 +561,8 @@ private:
         }
     }
 
-    /// Without a line in which a winner states its term, other lines must tell who led.
+    /// If no winner states its term, adds phrases that reveal the leaders indirectly, such as
+    /// "heartbeat from 2, term 5".
     void inferEvidence()
     {
         const bool hasWins = std::ranges::any_of(m_lines, [this](const InferenceLine& each) {
@@ -560,7 +575,8 @@ private:
         }
     }
 
-    /// The file may hold several runs, each of which begins with the same line.
+    /// Tries to split the file into runs wherever its first line occurs again. Returns true if the
+    /// split resolves the conflicts between leaders, and is therefore kept.
     bool inferRuns()
     {
         const auto first = m_lines.front().line.substr(m_lines.front().textAt);
@@ -582,7 +598,8 @@ private:
         return !m_mapping.run.empty();
     }
 
-    /// Whether the contradictions end once the runs are separated as the import will do it.
+    /// Returns true if the contradictions disappear once the lines are split into appended runs, as
+    /// the import will split them.
     bool hasAppendedRuns()
     {
         if (m_inputs.size() == 1 && !m_lines.empty() && m_lines.back().run == 0) {
@@ -591,8 +608,8 @@ private:
         return !m_lines.empty() && m_lines.back().run > 0 && !contradictsItself();
     }
 
-    /// Whether lines without a node are of several: one node does not become a candidate for the
-    /// same term twice in a row, nor win two elections in a row.
+    /// Returns true if lines without a node must come from several nodes. One node does not become
+    /// a candidate for the same term twice in a row, and does not win two elections in a row.
     [[nodiscard]] bool mixesNodes() const
     {
         constexpr std::size_t end = 20;
@@ -604,12 +621,13 @@ private:
                 && one.writer == next.writer && one.line.size() > end
                 && next.line.ends_with(one.line.substr(one.line.size() - end));
         };
-        // Lines of JSON end alike, whatever they say.
+        // isRepeated() compares the ends of lines, which are often equal in unrelated JSON lines.
+        // So skip the test for JSON if files or prefixes tell the nodes apart.
         return m_node.empty() && (m_mapping.fields.empty() || !m_hasOrigins)
             && std::ranges::adjacent_find(m_lines, isRepeated) != m_lines.end();
     }
 
-    /// How many terms have two leaders, and how many have any.
+    /// Returns the number of terms with several leaders, and the number of terms with any leader.
     [[nodiscard]] std::pair<std::size_t, std::size_t> sharedTerms() const
     {
         std::map<std::pair<std::size_t, std::string>, std::set<std::string>> leaders;
@@ -623,7 +641,8 @@ private:
         return {m_mapping.groups.empty() ? static_cast<std::size_t>(shared) : 0, leaders.size()};
     }
 
-    /// No Raft has two leaders in most of its terms. Then the lines mean something else.
+    /// Returns true if at least half of the terms have several leaders. Not even a buggy Raft does
+    /// that, so the lines must have been misread.
     [[nodiscard]] bool contradictsItself() const
     {
         const auto [shared, all] = sharedTerms();
@@ -634,12 +653,12 @@ private:
     std::span<const InputFile> m_inputs;
     const InferenceSample& m_sample;
     InferenceSample::Selection m_selection;
-    std::vector<std::string> m_unread; ///< the lines that fit no form
+    std::vector<std::string> m_unread; ///< the lines that fit no line format
     std::vector<InferenceLine> m_lines;
     std::vector<NumberLabel> m_labels;
-    std::vector<MappingRule> m_phrases; ///< the rules before any column of roles
+    std::vector<MappingRule> m_phrases; ///< the rules before a role column was added
     std::string m_node; ///< a pattern without groups for the writer's name; may be empty
-    bool m_hasOrigins = false; ///< files or prefixes tell the nodes apart
+    bool m_hasOrigins = false; ///< true if files or prefixes tell the nodes apart
 };
 
 } // namespace
@@ -660,7 +679,8 @@ void inferColumns(Mapping& mapping, std::span<const InputFile> inputs)
     if (parts == ColumnInference::partsOfWin) {
         return;
     }
-    // Among the routine lines of a beginning, the columns of a late election are too rare.
+    // Infer again from the election lines alone. Among the routine lines at the start of a log, the
+    // columns of a late election are too rare to be found.
     ColumnInference late(alternative, inputs, sample, InferenceSample::Selection::Elections);
     late.infer();
     if (late.partsOfBestWin() > parts) {

@@ -78,7 +78,8 @@ private:
         return true;
     }
 
-    /// The last three alternatives are Chinese words. As bytes they are found more quickly.
+    /// The last three alternatives are Chinese for "leader", "elect" and "become". They are written
+    /// as bytes, because a byte search is faster than a UTF-8 search.
     Pattern m_keyword =
         Pattern::compile(
             R"((?i)leader|(?<!s)elect|candidate|follower|primary|master|secondary|vote|appendentr|)"
@@ -127,7 +128,7 @@ InferenceSample::InferenceSample(std::span<const InputFile> inputs)
             m_excerpts.push_back({&inputs[i], nodes[i]});
         }
     }
-    // The order in which files were named must not change what is inferred.
+    // Sort by name, so that the order of the inputs does not change the inferred mapping.
     std::ranges::stable_sort(
         m_excerpts, {}, [](const Excerpt& each) { return std::string_view(each.input->name); });
     const auto withBeginnings = std::min(m_excerpts.size(), inputsWithBeginnings);

@@ -8,11 +8,11 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// The usual keys for a meaning, the likeliest first.
+/// The JSON keys that usually hold a meaning, with the most likely key first.
 struct UsualKeys
 {
     std::string_view meaning;
-    std::string_view keys; ///< each between blanks
+    std::string_view keys; ///< each key has a space before and after it
 };
 
 constexpr std::array usualKeys{
@@ -31,13 +31,15 @@ constexpr std::array usualKeys{
     UsualKeys{"role", " role "},
 };
 
-// These have no "_". What a node changes to counts before what it is.
+// These key names are compared with underscores removed. A key for the new role takes precedence
+// over a key for the current role.
 constexpr std::string_view keysOfNewRole = " newrole newstate torole tostate nextstate to new ";
 constexpr std::string_view keysOfRole =
     " role state raftstate nodestate currentrole currentstate status ";
 constexpr std::string_view keysOfTerm = " newterm currentterm myterm raftterm term ";
 
-/// In these objects loggers put the writer's own values. Others may be messages.
+/// The nested objects in which loggers put the writer's own values. Other objects may describe
+/// messages.
 constexpr std::string_view ownObjects =
     " fields data details extra context attributes raft state node ";
 
@@ -83,8 +85,8 @@ const JsonKeyGuesser::Key* JsonKeyGuesser::usualKeyFor(std::string_view meaning)
     return best != m_keys.end() && placeOf(*best) != keys.npos ? &best->second : nullptr;
 }
 
-/// Each key with one of these names and a fitting value. It may be that of a message, so it is a
-/// guess.
+/// Returns a field for each key that is in `names` and has had a value of the right kind. Each
+/// field is marked as a guess, because the key may describe a message instead of the writer.
 std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meaning,
                                                           std::string_view names,
                                                           std::size_t Key::*fitting) const
@@ -96,7 +98,7 @@ std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meani
             dot != lower.npos && positionAmongKeys(ownObjects, lower.substr(0, dot)) != lower.npos;
         auto name = lower.substr(isInner ? dot + 1 : 0);
         std::erase(name, '_');
-        // usualKeys has the plain "role".
+        // Skip the plain key "role", which usualKeys already covers.
         if (const auto place = positionAmongKeys(names, name);
             place != names.npos && key.*fitting > 0 && lower != "role") {
             found.emplace(std::pair(isInner, place), key.path);
@@ -121,7 +123,8 @@ std::vector<MeaningAssignment> JsonKeyGuesser::loggerFields() const
 
 std::vector<MeaningAssignment> JsonKeyGuesser::allFields(bool needsNode) const
 {
-    // Where no node ever is a candidate, "leader" may be the name of one.
+    // Decide whether "from" and "to" describe role changes or messages. If no value is ever
+    // "candidate", then "leader" may be the name of a node.
     const auto* node = usualKeyFor("node");
     const auto* from = usualKeyFor("from");
     const auto* to = usualKeyFor("to");
@@ -140,7 +143,8 @@ std::vector<MeaningAssignment> JsonKeyGuesser::allFields(bool needsNode) const
             if (usual.meaning == "time" && !m_dated.empty()) {
                 fields.push_back({"time", m_dated});
             }
-            // The severity of MongoDB. Other logs may use such a short key for anything.
+            // MongoDB puts the severity in "s". Other logs may use such a short key for anything,
+            // so require MongoDB's "t.$date" too.
             if (usual.meaning == "topic" && m_keys.contains("s") && m_keys.contains("t.$date")) {
                 fields.push_back({"topic", m_keys.at("s").path});
             }
@@ -148,7 +152,8 @@ std::vector<MeaningAssignment> JsonKeyGuesser::allFields(bool needsNode) const
         }
         const bool holdsRoles = key->roles == key->values
             && (key == node ? m_hasCandidates : changesRoles && (key == from || key == to));
-        // With a file for each node, only a key that clearly names it is better than the file.
+        // If each node has its own file, the file names the node. Only a key that begins with
+        // "node" overrides the file.
         if (!holdsRoles
             && (needsNode || key != node || inLowerCase(key->path).starts_with("node"))) {
             fields.push_back({std::string(usual.meaning), key->path});

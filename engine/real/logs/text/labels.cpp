@@ -51,7 +51,7 @@ NumberLabel::Kind meaningOfLabel(std::string word)
         : Names::Anything;
 }
 
-/// The word at the end of the text: letters, or the last two Chinese characters.
+/// Returns the word at the end of the text: its last letters, or its last two Chinese characters.
 std::string_view lastWordOf(std::string_view text)
 {
     auto begin = text.size();
@@ -83,12 +83,13 @@ NumberLabel labelOf(std::string_view word, std::string_view gap)
     }
     if (const auto key = label.pattern.find("\":");
         key != std::string::npos && gap.find(' ') == gap.npos) {
-        label.pattern.replace(key, 2, "\" *: *"); // JSON has any spacing.
+        label.pattern.replace(key, 2, "\" *: *"); // JSON allows any spacing around the colon.
     }
     return label;
 }
 
-/// The label before the number that ends `before`; and its bracket alone, whatever precedes it.
+/// Returns the possible labels of the number that follows `before`. For "node [", these are the
+/// word with its bracket, and the bracket alone.
 std::vector<NumberLabel> labelsBefore(std::string_view before)
 {
     auto end = before.size();

@@ -7,7 +7,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// A node's number, with any word before it that does not name another count.
+/// Returns a pattern for a node's number, with an optional word before it. Words for other numbers,
+/// such as "term" or "index", are excluded.
 std::string seenNode(std::string_view meaning)
 {
     return fmt::format(
@@ -16,7 +17,8 @@ std::string seenNode(std::string_view meaning)
         meaning);
 }
 
-/// The number before a verb, unless it is a term, a line of the source or a part of a time.
+/// Returns a pattern for a node's number as the subject of a verb. The number must not be a term, a
+/// source line number or a part of a timestamp.
 std::string subjectNode(std::string_view meaning)
 {
     return fmt::format(
@@ -58,7 +60,7 @@ std::vector<MappingRule> indirectPhrases()
     const std::string append = R"((?:append\W?entr|heart\W?beat|\bAE\b|\bHB\b))";
     const std::string from = R"(\w*(?: rpc| request| message| msg| received)*[^a-z]{1,30}from)";
     const std::string noAnswer = "(?i)^(?!.*(?:repl[yi]|respon))";
-    // Most lines fail the first of these tests, which is quick.
+    // The first lookahead is cheap and rejects most lines.
     const std::string noVoter = R"((?i)^(?=.*(?:didate|elect|vot|选举|投票)))"
                                 R"((?!.*(?:receiv|recv|reject|deny|denied|reset|\bgrant)))";
     const MeaningAssignment campaigns{"seenCandidate", std::string(ownNode)};
@@ -66,7 +68,7 @@ std::vector<MappingRule> indirectPhrases()
     return {
         {"(?i)^(?=.*(?:lead|elect|领导))(?=.*?" + subjectNode("seenWinner") + win + ")(?:.*?" + term
          + ")?"},
-        // The arguments of a call, as Go and JSON print them.
+        // These four patterns match RPC arguments, as Go and JSON print them.
         {"(?i)" + term + R"(\W{1,4}candidate_?(?:id)?)" + candidate},
         {"(?i)" + term + R"(\W{1,4}leader_?(?:id)?)" + leader},
         {R"((?i)\bcandidate_?id)" + candidate + anyTerm},
@@ -118,7 +120,7 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
         if (won) {
             m_campaigns[winner].insert(*won);
         }
-        m_leaders.erase(winner); // A node that says so itself may lead a second time.
+        m_leaders.erase(winner); // A win line may begin the node's second leadership.
         addLeader({winner, eventRef, line, won.has_value(), true}, won);
     } else if (const auto candidate = nodeOf(MeaningSlot::SeenCandidate);
                !candidate.empty() && term) {
@@ -135,9 +137,9 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
     }
 }
 
-/// A line may give the term of its reader, or tell of a leader long after its time. So a term
-/// counts only if the node has campaigned for it, and a line without one counts only for the first
-/// lead.
+/// Records a line that shows a leader. The line may have the writer's term instead of the leader's,
+/// or may mention a leader long afterwards. So a term counts only if the leader has campaigned for
+/// it. A line without a term counts only for the node's first leadership.
 void LeaderEvidence::addLeader(LeaderSighting sighting, std::optional<std::uint64_t> term)
 {
     const auto campaigns = m_campaigns.find(sighting.node);
@@ -172,7 +174,7 @@ std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
         const auto both = fmt::format("lines {} and {} may show two leaders of term {}", first.line,
                                       second.line, term);
         const EventId event(second.mark.value);
-        // Several runs in one file share their first terms.
+        // If a file holds several runs, each run has its own leader for the first terms.
         const bool mayBeSeveralRuns =
             m_followsRun || m_claims.empty() || term == m_claims.begin()->first;
         const bool isClear =
@@ -204,7 +206,8 @@ void LeaderEvidence::reportTo(RunBuilder& builder) const
 {
     auto& verdict = builder.raftOptions().onLeaders;
     verdict = contradiction();
-    // The summaries would say that no winner is known.
+    // If leaders are known only indirectly, omit the summaries. They would wrongly say that no
+    // winner is known.
     builder.raftOptions().summarises &= m_hasLeaderRole || m_claims.empty();
     if (verdict || m_hasRole || m_claims.empty()) {
         return;

@@ -14,7 +14,8 @@ namespace {
 constexpr std::uint32_t raftSlots = (1U << static_cast<unsigned>(MeaningSlot::SeenLeader))
     - (1U << static_cast<unsigned>(MeaningSlot::Role));
 
-/// The tester of 6.824 lets a call to a dead server wait for up to seven seconds.
+/// How long a killed node may still write. The tester of MIT's 6.824 lets a call to a dead server
+/// wait for up to seven seconds.
 constexpr Duration oldNodesWrite = std::chrono::seconds(10);
 constexpr Duration longestStart = std::chrono::seconds(1);
 
@@ -83,7 +84,7 @@ NodeId LineEventWriter::nodeOf(std::string_view written)
     return written.empty() ? NodeId() : builder.node(laneName(*m_mapping, written, m_buffer));
 }
 
-/// Programs have many words for nobody.
+/// Like nodeOf(), but returns no node for words that mean "nobody", such as "-1" or "nil".
 NodeId LineEventWriter::peerOf(std::string_view written)
 {
     constexpr std::array<std::string_view, 7> nobody{"-1",    "none",   "null", "nil",
@@ -94,7 +95,7 @@ NodeId LineEventWriter::peerOf(std::string_view written)
 bool LineEventWriter::readClock(std::string_view written)
 {
     std::string unescaped;
-    if (written.find('"') == written.find("\\\"") + 1) { // it is JSON within a string
+    if (written.find('"') == written.find("\\\"") + 1) { // the clock is JSON inside a string
         unescaped = written;
         std::erase(unescaped, '\\');
         written = unescaped;
@@ -108,7 +109,7 @@ bool LineEventWriter::readClock(std::string_view written)
             m_ticks.push_back({nodeOf(node), *count});
         }
     };
-    if (written.starts_with('[')) { // the counts of the nodes 0, 1, …
+    if (written.starts_with('[')) { // an array with the counters of nodes 0, 1, …
         written = written.substr(1, written.size() - 2);
         for (std::size_t node = 0; !written.empty(); ++node) {
             const auto value = written.substr(0, written.find_first_of(", "));
@@ -132,7 +133,8 @@ ContentId LineEventWriter::contentOf(const ParsedLine& line)
     return builder.content(line[MeaningSlot::Message], m_fields);
 }
 
-/// A line that names a sender and a receiver, neither of which is its node, passes a message on.
+/// Adds the send and receipt that the line reports. If the line names both a sender and a receiver
+/// other than its writer, the writer forwards the message.
 EventRef LineEventWriter::addMessages(const ParsedLine& parsedLine, const EventLine& line)
 {
     const auto peer = parsedLine[MeaningSlot::Peer];
@@ -169,15 +171,16 @@ void LineEventWriter::continueAfter(const LineEventWriter& before)
     m_firstBallot = m_nextBallot = before.m_firstBallot;
     m_oldWriters = before.m_oldWriters;
     m_oldWriters.insert(before.m_writers.begin(), before.m_writers.end());
-    m_oldTerms = before.m_oldTerms; // Nodes can outlast a short test.
+    m_oldTerms = before.m_oldTerms; // A node can outlive the next test too, if that test is short.
     for (const auto& [node, term] : before.m_terms) {
         m_oldTerms[before.builder.nameOf(node)] = term.value;
     }
 }
 
-/// A tester starts a new node while the old one of that name still writes. After a restart the old
-/// one has a lower term; from the run before, its last one or a far higher one. It is cut off, so
-/// it can campaign, but take no other role and give no vote to another.
+/// Decides whether the current node or an old node of the same name wrote the line. A tester may
+/// start a new node while the old one still writes. After a restart, the old node has a lower term.
+/// An old node from the previous run has its last term or a much higher one. An old node is
+/// disconnected, so it can campaign, but cannot take another role or vote for another node.
 LineEventWriter::Author LineEventWriter::authorOf(const ParsedLine& parsedLine,
                                                   const EventLine& line)
 {
@@ -214,8 +217,9 @@ LineEventWriter::Author LineEventWriter::authorOf(const ParsedLine& parsedLine,
     return own.doubted ? Author::Either : Author::Node;
 }
 
-/// A new cluster begins with the term that the first one began with, and each campaign adds at most
-/// one. A higher term is that of a node of the test before.
+/// Returns true if the line's term is too high for this run, so that a node of the previous test
+/// must have written it. Each new cluster begins with the same term, and each campaign adds at most
+/// one.
 bool LineEventWriter::isAheadOfRun(const ParsedLine& line)
 {
     const auto term =
@@ -231,15 +235,17 @@ bool LineEventWriter::isAheadOfRun(const ParsedLine& line)
     if (!m_nextBallot) {
         return false;
     }
-    // No line that shows a leader is left out. It also makes up for campaigns that were not read.
+    // A line that shows a leader is always accepted. It also raises the limit, in case some
+    // campaigns were not recognised.
     if (role == RaftRole::Leader || (campaigns && *term <= *m_nextBallot)) {
         m_nextBallot = std::max(*m_nextBallot, *term + 1);
     }
     return *term > *m_nextBallot + (campaigns ? 0 : 1);
 }
 
-/// A leader of an earlier test goes on writing its role into an inferred column. A new one has been
-/// a candidate, if the log shows candidates at all.
+/// Returns true if the line comes from a leader of an earlier test, whose role column still says
+/// "leader". A real new leader has been a candidate first, provided that the log shows candidates
+/// at all.
 bool LineEventWriter::isOldLeader(const ParsedLine& line, NodeId node)
 {
     const auto role = line.has(MeaningSlot::Role) && !m_mapping->end.empty()
@@ -258,7 +264,8 @@ bool LineEventWriter::isOldLeader(const ParsedLine& line, NodeId node)
     return false;
 }
 
-/// A count at the very end of the input may be the beginning of another: 1 of 12.
+/// Returns true if the slot's number is at the very end of the input and seems to be cut off, such
+/// as 1 instead of 12.
 bool LineEventWriter::isTruncated(const ParsedLine& line, MeaningSlot slot)
 {
     const auto value = line[slot];
@@ -275,7 +282,8 @@ bool LineEventWriter::isTruncated(const ParsedLine& line, MeaningSlot slot)
     return lacks;
 }
 
-/// The report shows an inferred mapping by the first line that it reads as a leader's.
+/// Notes in the report that the mapping is inferred. As an example, cites the first line that the
+/// mapping reads as a leader's.
 void LineEventWriter::addInferenceRemark(const ParsedLine& parsedLine, const EventLine& line)
 {
     auto& remarks = builder.report().remarks;
@@ -358,8 +366,9 @@ RunBuilder LineEventWriter::finish() &&
     return std::move(builder);
 }
 
-/// A program prints a banner and its settings, and may say twice that it starts. Returns what a
-/// start in this line would be.
+/// Tracks a node's first startup, during which a program prints a banner and settings, and may
+/// announce its start twice. Returns the event kind for a start in this line: Start, Restart, or
+/// Note for a repeated announcement.
 trace::Kind LineEventWriter::trackStart(const ParsedLine& parsedLine, const EventLine& line)
 {
     using trace::Kind;
@@ -391,7 +400,8 @@ EventRef LineEventWriter::add(const ParsedLine& line, std::uint32_t input, std::
     if (winner.empty()) {
         return addOwn(line, input, name, scope);
     }
-    // The writer knows a leader, and the term need not be its own.
+    // The line reports another node's win. Record that node as the writer's leader, and mark the
+    // term as a guess, because it may not be the writer's own term.
     const auto bit = [](MeaningSlot slot) { return 1U << static_cast<unsigned>(slot); };
     auto heard = line;
     heard.values[static_cast<std::size_t>(MeaningSlot::Leader)] = winner;
@@ -412,7 +422,7 @@ std::optional<Timestamp> LineEventWriter::stampOf(const ParsedLine& line)
     return stamp;
 }
 
-/// Any role in the reading is that of the node with this name.
+/// Adds the events of a line. A role in the line must be the role of the node `name` itself.
 EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t input,
                                  std::string_view name, Scope scope)
 {
@@ -424,7 +434,7 @@ EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t inp
     }
     const bool isAhead = isAheadOfRun(parsedLine);
     const bool isOld = isAhead && m_oldWriters.contains(name);
-    // A node that only the test before has had gets no lane.
+    // Do not create a lane for a node that existed only in an earlier test.
     const EventLine line{isOld && !m_writers.contains(name) ? NodeId() : nodeOf(name),
                          {input, parsedLine.line.number},
                          stamp,

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t maxFurtherLines = 31;
 
-/// Counts each "\n" that is outside square brackets.
+/// Counts the "\n" escapes in the pattern that are outside character classes.
 std::size_t lineEndsIn(std::string_view pattern)
 {
     std::size_t count = 0;
@@ -29,7 +29,7 @@ const char* endOfView(std::string_view text)
     return text.data() + text.size();
 }
 
-/// Whether the pattern expects blanks between the parts of JSON.
+/// Returns true if the pattern expects whitespace between JSON tokens.
 bool spellsJsonBlanks(std::string_view pattern)
 {
     constexpr std::array<std::string_view, 6> parts{"\": ", "\":\\s", "\":.",
@@ -38,7 +38,8 @@ bool spellsJsonBlanks(std::string_view pattern)
                                [&](auto part) { return pattern.find(part) != pattern.npos; });
 }
 
-/// No part of the line's stamp is a node or a term, whatever stands before it.
+/// Drops guessed values that lie inside the line's timestamp. Digits of a timestamp are never a
+/// node or a term, whatever word precedes them.
 void forgetGuessesInStamp(ParsedLine& line)
 {
     const auto stamp = line[MeaningSlot::Time];
@@ -54,9 +55,9 @@ void forgetGuessesInStamp(ParsedLine& line)
     }
 }
 
-/// Of the slots that one guess has filled. In "became leader for term 7" the term is the node's
-/// own, unlike that of a column, so only the role is in doubt. A campaign may name its term in
-/// advance.
+/// Returns which of the slots that a guessed rule has filled are uncertain. If one phrase gives
+/// both role and term, as in "became leader for term 7", the term is the node's own and is certain.
+/// Campaigns are an exception, because they may name the next term in advance.
 std::uint32_t guessesAmong(std::uint32_t slots, const ParsedLine& line)
 {
     constexpr auto term = 1U << static_cast<unsigned>(MeaningSlot::Term);
@@ -183,7 +184,8 @@ void LineReader::fillSlots(const CompiledRule& search, std::string_view searched
     const auto* searchedEnd = searched.data() + std::min(searched.size(), limits::lineBytes - 3);
     for (const auto& target : search.targets) {
         auto value = target.group != 0 ? search.pattern.group(target.group) : target.value;
-        // The text goes on where the search had to end.
+        // A search covers only the first limits::lineBytes of a line. Extend the text to the line's
+        // real end.
         if (target.slot == MeaningSlot::Text && target.group != 0
             && searched.size() > limits::lineBytes && value.data() != nullptr
             && endOfView(value) >= searchedEnd) {
@@ -197,7 +199,8 @@ bool LineReader::readForm(CompiledRule& form, LineIterator& lines, ParsedLine& p
 {
     const auto& first = parsedLine.line;
     if (form.further == 0) {
-        // A pattern may also describe the prefix itself.
+        // If the text does not match, try the whole line, because a line format may include the
+        // prefix.
         const bool fits = form.pattern.search(first.text);
         parsedLine.searched = fits ? first.text : first.whole;
         return fits
@@ -227,8 +230,9 @@ bool LineReader::readForm(CompiledRule& form, LineIterator& lines, ParsedLine& p
     return true;
 }
 
-/// A line that fits no form may be indented or quoted. Its time then shows that it is a line of
-/// the log, and no part of a stack trace.
+/// Returns the first line format that matches, or null. If none matches, tries again without
+/// indentation, quoting and other wrappers. That match must include a timestamp, which shows that
+/// the line is not a part of a stack trace.
 LineReader::CompiledRule* LineReader::formOf(LineIterator& lines, ParsedLine& line)
 {
     for (auto& form : m_forms) {
@@ -337,8 +341,9 @@ void LineReader::readRules(ParsedLine& line, bool isJson)
     }
 }
 
-/// A key counts before a guessed pattern. The same key may hold a role in one line, and a node or
-/// another state in the next.
+/// Fills the slots from the line's JSON keys, which take precedence over guessed patterns. Each
+/// value is checked, because a key such as "to" may hold a role in one line, and a node or another
+/// state in the next.
 void LineReader::fillJsonSlots(ParsedLine& line) const
 {
     auto settled = line.filledSlots & ~line.guessedSlots;

@@ -57,7 +57,7 @@ std::string_view withoutBlanks(std::string_view text)
     return text.substr(0, text.find_last_not_of(" \t\r") + 1);
 }
 
-/// Reads one line of a mapping. An error's column is in the line's value.
+/// Parses one line of a mapping. The column of an error is relative to the line's value.
 class MappingLineParser
 {
 public:
@@ -173,7 +173,7 @@ private:
     std::string_view m_value;
 };
 
-/// Blanks at the ends of a line are dropped when it is read.
+/// Escapes spaces at the start and end of a pattern, because parseMapping() trims each line.
 std::string writtenPattern(std::string pattern)
 {
     if (pattern.starts_with(' ')) {

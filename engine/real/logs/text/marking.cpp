@@ -22,7 +22,8 @@ bool isLetterOfWord(char letter)
     return (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z');
 }
 
-/// A pattern for this text with any numbers and blanks in the places of its own.
+/// Returns a pattern for the text, in which each number matches any number, and each run of spaces
+/// matches any run of spaces.
 std::string withAnyNumbers(std::string_view text)
 {
     std::string pattern;
@@ -40,7 +41,8 @@ std::string withAnyNumbers(std::string_view text)
     return pattern;
 }
 
-/// Equal for lines that differ only in numbers, or in the length of a list of numbers.
+/// Returns a key that is equal for lines that differ only in numbers, or in the length of a list of
+/// numbers.
 std::string kindOfLine(std::string_view text)
 {
     std::string kind;
@@ -57,7 +59,8 @@ std::vector<WordMeaning> wordMeaningsOf(const ParsedLine& line)
     std::vector<WordMeaning> words;
     const auto whole = line.searched;
     const auto add = [&](std::string_view meaning, std::string_view value) {
-        // What a rule sets, and a string of JSON that had escapes, stands elsewhere.
+        // Skip values that do not point into the line: constants that a rule sets, and unescaped
+        // JSON strings.
         if (!value.empty() && std::less_equal{}(whole.data(), value.data())
             && std::less_equal{}(value.data() + value.size(), whole.data() + whole.size())) {
             const auto begin = static_cast<std::size_t>(value.data() - whole.data());
@@ -74,7 +77,8 @@ std::vector<WordMeaning> wordMeaningsOf(const ParsedLine& line)
     return words;
 }
 
-/// The path of the JSON value that the mark covers, or of a number that it touches.
+/// Returns the JSON path of the marked value. A mark on a part of a value suffices for a time, a
+/// text, or a value without spaces. Returns an empty string if no value fits.
 std::string pathOfMark(std::string_view line, const WordMeaning& mark)
 {
     std::string found;
@@ -93,7 +97,8 @@ std::string pathOfMark(std::string_view line, const WordMeaning& mark)
     return found;
 }
 
-/// Narrows a mark to what its meaning needs: the 3 of "T3", and no blanks.
+/// Adjusts the marked range to its meaning. For example, trims spaces, and narrows "T3" to "3" for
+/// a term.
 Result<WordMeaning> trimmedMark(std::string_view line, WordMeaning mark)
 {
     const auto slot = slotOf(mark.meaning);
@@ -110,12 +115,12 @@ Result<WordMeaning> trimmedMark(std::string_view line, WordMeaning mark)
     }
     if (word == "1" && mark.begin > 1 && line.substr(mark.begin - 2, 2).ends_with('-')
         && !isCount(slot) && !isLetterOfWord(line[mark.begin - 2])) {
-        --mark.begin; // -1 is nobody
+        --mark.begin; // include the sign, because -1 means "no node"
     }
     if (slot != MeaningSlot::Time) {
         return mark;
     }
-    // A click takes one number of a date.
+    // A click marks only one number of a timestamp, so extend the mark to the whole timestamp.
     for (auto begin = mark.begin - std::min<std::size_t>(mark.begin, 32); begin <= mark.begin;
          ++begin) {
         auto rest = line.substr(begin);
@@ -150,12 +155,12 @@ std::string groupOfMark(std::string_view line, const WordMeaning& mark)
                 || slot == MeaningSlot::Peer)
                && word.size() > 2 && word.size() <= 5 && isLetterOfWord(word[0])
                && isLetterOfWord(word[1]) && isDigitOfWord(word.back())) {
-        value = R"([\w-]+\d)"; // db1 also stands for web2
+        value = R"([\w-]+\d)"; // a mark on db1 should also match web2
     } else if (!isFlag(slot) && all(isLetterOfWord)) {
         value = slot == MeaningSlot::Role ? "[A-Za-z]+" : "\\w+";
     } else if (!isFlag(slot) && slot != MeaningSlot::Time && word.size() > 5 && !all(isDigitOfWord)
                && word.find(' ') == word.npos) {
-        // An id or an address ends where this one does.
+        // Match an id or address up to the delimiter that follows the marked word.
         const bool endsAtSign =
             !next.empty() && next != " " && word.find(next) == word.npos && (next[0] & 0x80) == 0;
         value = endsAtSign ? fmt::format(R"([^\s{}]+)", Pattern::escape(next)) : "\\S+";
@@ -163,7 +168,8 @@ std::string groupOfMark(std::string_view line, const WordMeaning& mark)
     return fmt::format("(?<{}>{})", mark.meaning, value);
 }
 
-/// The pattern for the same place in each line: so many words from its beginning.
+/// Returns a pattern that finds the marked word by its column. Sets `words` to the number of words
+/// before that column.
 std::string patternForColumn(std::string_view line, const WordMeaning& mark, std::size_t& words)
 {
     const auto wordBegin = mark.begin == 0 ? 0 : line.find_last_of(" \t", mark.begin - 1) + 1;
@@ -188,8 +194,9 @@ bool findsMark(const std::string& source, std::string_view line, const WordMeani
         && (found.size() == mark.end - mark.begin || slotOf(mark.meaning) == MeaningSlot::Text);
 }
 
-/// The pattern with the words around the mark: at least two that are no numbers, if the sentence
-/// has them, and as many as it takes to find this very word. `from` is where the sentence begins.
+/// Returns a pattern that finds the marked word by the words around it. The context grows until it
+/// has two words that are not numbers, if the message has that many, and the pattern finds exactly
+/// the marked word. `from` is the offset at which the message begins.
 std::optional<std::string> contextOfMark(std::string_view line, const WordMeaning& mark,
                                          std::size_t from)
 {
@@ -299,7 +306,8 @@ Result<Mapping> assignWordMeaning(const Mapping& before, std::string_view line,
     const auto sentence = text.empty() ? 0 : std::min(line.find(text), line.size());
     std::size_t words = 0;
     const auto place = patternForColumn(line, *mark, words);
-    // What all lines have stands in a column; other things are known by the words around them.
+    // The time, node, topic and text, and anything before the message, are found by their column.
+    // Other values are found by the words around them.
     const bool isColumn = mapping.fields.empty() && words <= maxWordsOfColumn
         && (slot <= MeaningSlot::Text || mark->end <= sentence) && findsMark(place, line, *mark);
     const auto pattern =

@@ -13,11 +13,11 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// The first lines of one container, host or file.
+/// A sample of the first lines of one container, host or file.
 struct OriginSample
 {
-    std::set<std::string> values{}; ///< of the column
-    bool isContainer = false; ///< true if a runtime or the journal has marked the lines
+    std::set<std::string> values{}; ///< the distinct values in the node column
+    bool isContainer = false; ///< true if a container runtime or the journal has prefixed the lines
     Duration first = Duration::max();
     Duration last = Duration::min();
 };
@@ -79,7 +79,8 @@ bool isFalseNodeColumn(const std::string& form, std::span<const InputFile> input
             return true;
         }
         for (const auto& value : origin.values) {
-            // Files that follow each other may be the parts of one cluster's log.
+            // A value that occurs in two containers cannot name a node. Two files count only if
+            // they overlap in time, because successive files may be parts of one cluster's log.
             const auto* other = std::exchange(writers[value], &origin);
             if (other != nullptr
                 && (origin.isContainer

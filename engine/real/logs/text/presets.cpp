@@ -21,16 +21,16 @@ constexpr std::string_view clockLastName = "ShiViz, clock last";
 constexpr std::size_t linesForPresets = 400;
 constexpr std::size_t inputsForPresets = 50;
 constexpr std::size_t bytesForSystems = 1 << 20;
-constexpr std::size_t phrasesOfRoles = 6; ///< the first of raftPhrases()
+constexpr std::size_t phrasesOfRoles = 6; ///< the first 6 rules of raftPhrases() set the role
 constexpr Duration studentsUnit = std::chrono::microseconds(100);
 
 constexpr std::string_view shivizClockLine = R"((?<node>\S+) (?<clock>\{ ?".*\}) *$)";
 
-/// What students write about Raft. A verdict rests on these, so they take only phrases that are
-/// about the line's own node, and leave out any that is in doubt.
+/// Returns rules for the phrases that students' Raft implementations typically log. Verdicts depend
+/// on these rules, so they match only phrases that are clearly about the line's writer.
 std::vector<MappingRule> raftPhrases()
 {
-    // Not after "not", "if", or the name of another node.
+    // The phrase must not follow a word such as "not" or "if", or the name of another node.
     const std::string own =
         R"((?<![a-z,] S\d )(?<!not )(?<!try )(?<!n't )(?<!to )(?<!will )(?<!if ))";
     const std::string termIs = R"((?:T[:=]?|[Tt]erm[ :=]*)(?<term>\d+))";
@@ -41,7 +41,8 @@ std::vector<MappingRule> raftPhrases()
         {R"((?:ollower|andidate|eader)(?: term \d+)? ?-> ?(?<role>Follower|Candidate|Leader))"
          R"(,? ?(?:[Ff]or |term )?(?:T\d+ ?-> ?)?(?:T?(?<term>\d+))?)"},
         {own + becomes + R"((?<role>(?i)leader|candidate|follower)\b,? ?)" + term},
-        // In other lines this column may hold a message's term, or the one before a change.
+        // Read the term column only when a node becomes leader. In other lines, the column may hold
+        // a message's term, or the term before a change.
         {R"(\bS\d+ T:?(?<term>\d+)\b.*?)" + own + becomes + "[Ll]eader"},
         {own + R"(\bw(?:on|ins) (?:the )?election ?)" + term, {{"role", "leader"}}},
         {own + R"(\b[Ss]tepp?(?:s|ed|ing)? down\b)", {{"role", "follower"}}},
@@ -50,7 +51,8 @@ std::vector<MappingRule> raftPhrases()
                R"((?! (?i:timer|timeout(?!=)|ticker|loop|thread|monitor)),? ?)"
              + term,
          {{"role", "candidate"}}},
-        // A line that also steps down may bear the term before the vote's.
+        // Skip a vote in a line that also mentions a step-down, because that line may have the
+        // previous term.
         {own
          + R"((?<!ready )\b(?:[Vv]ote[sd]? for|[Gg]rant(?:s|ed|ing)? (?:its |a )?[Vv]ote (?:to|for)) )"
            R"((?:S|(?i:server|node|peer|raft|candidate) ?)?(?<vote>\d+)\b(?!.*[Ff]ollower|\)) ?)"
@@ -65,9 +67,10 @@ std::vector<MappingRule> raftPhrases()
     };
 }
 
-/// Returns a pattern for a clause whose subject is the writer, or is left out. "Primary" and
-/// "master" also name keys, branches and other nodes, so the words around the role must fit too.
-/// With `allowsName`, the clause may follow a name, which ReportedWinDetector then examines.
+/// Returns a pattern for a clause whose subject is the writer or is omitted, such as "I am now the
+/// primary". "Primary" and "master" also describe keys, branches and other nodes, so the words
+/// around the role must fit too. With `allowsName`, the clause may follow a node's name, which
+/// ReportedWinDetector then examines.
 std::string ownClause(std::string_view verbs, std::string_view roles, bool allowsName)
 {
     return fmt::format(
@@ -87,12 +90,14 @@ constexpr std::string_view roleChangeVerbs =
     R"((?:state )?transition(?:ed|ing)?(?: from \w+)?|(?:chang|switch)(?:ed|ing) (?:role|state))"
     R"((?: from \w+)?) (?:to|into|as))";
 
-/// The keys that the system's logger uses in this text; none unless it writes JSON.
+/// Returns the JSON keys that the system's logger uses in this text. The result is empty if the log
+/// is not JSON.
 std::vector<MeaningAssignment> keysOfSystem(const SystemMapping& system, std::string_view text)
 {
     std::vector<MeaningAssignment> fields;
     const auto hasKeys = [&](TextLine line) {
-        // The prefix of docker compose is known only by several lines.
+        // Parse this line on its own to strip a prefix of Docker Compose, which anyLineWith()
+        // leaves in place.
         LineIterator(line.text).next(line);
         JsonKeyGuesser keys;
         if (keys.add(line.text)) {
@@ -106,7 +111,8 @@ std::vector<MeaningAssignment> keysOfSystem(const SystemMapping& system, std::st
     return isJson ? fields : std::vector<MeaningAssignment>();
 }
 
-/// The mapping of a system that reads a line with one of its cues.
+/// Returns the mapping of a known system, such as ZooKeeper, if a line contains one of the system's
+/// cues and fits its format.
 std::optional<Mapping> systemMappingFor(std::span<const InputFile> inputs)
 {
     for (const auto& input : inputs.first(std::min(inputs.size(), inputsForPresets))) {
@@ -135,7 +141,8 @@ std::optional<Mapping> systemMappingFor(std::span<const InputFile> inputs)
     return std::nullopt;
 }
 
-/// `beforeNode` is the pattern for what stands before a server's number.
+/// Returns the line format of 6.824 logs. `beforeNode` is the pattern for the text before a
+/// server's number.
 std::string studentsForm(std::string_view beforeNode)
 {
     return R"(^(?<time>\d{6,}) (?:T(?<term>\d+) )?(?:(?<topic>[A-Z][A-Z0-9]{2,5}) +|(?=S\d )))"
@@ -178,8 +185,8 @@ Mapping shivizPreset(std::string_view name, std::string form)
     return mapping;
 }
 
-/// A file for ShiViz may have its own pattern in the first line, and in the second the one that
-/// separates its runs.
+/// Returns the mapping in the header of a ShiViz file, if any. The first line may hold the pattern
+/// for events, and the second line the pattern that separates runs.
 std::optional<Mapping> mappingInHeader(std::string_view head)
 {
     const auto first = head.substr(0, head.find('\n'));
@@ -193,15 +200,17 @@ std::optional<Mapping> mappingInHeader(std::string_view head)
     Mapping mapping{"ShiViz, with its own pattern", {std::string(first)}};
     mapping.ignored = {R"(\(\?<clock>)"};
     if (!second.empty() && Pattern::compile(second)) {
-        // That line must not begin a run itself.
+        // The header line with the separator pattern may match that pattern, but must not begin a
+        // run.
         mapping.run = fmt::format("^(?!{}$)(?:{})", Pattern::escape(second), second);
         mapping.ignored.push_back("^" + Pattern::escape(second) + "$");
     }
     return mapping;
 }
 
-/// The two layouts read each other's files, with each text at the wrong event. So the first lines
-/// decide, and after a preamble the last.
+/// Returns true if each clock line comes before its text line. Both ShiViz layouts match the same
+/// files, but the wrong layout attaches each text to the wrong event. The first lines decide, or
+/// the last line if the file has a preamble.
 bool hasClockFirst(const InputFile& input)
 {
     auto clock = Pattern::compile("^(?:\\d+ )?" + std::string(shivizClockLine)).value();
@@ -215,7 +224,8 @@ bool hasClockFirst(const InputFile& input)
     return texts == 0 || (texts > 1 && !clock.search(last.substr(last.rfind('\n') + 1)));
 }
 
-/// How many of the first lines the mapping makes events of; 0 if they are less than a third.
+/// Returns how many of the first lines the mapping parses as events, or 0 if it parses less than a
+/// third of them.
 std::size_t linesReadBy(LineReader& reader, std::string_view head)
 {
     LineIterator lines(head);
@@ -234,7 +244,8 @@ std::size_t linesReadBy(LineReader& reader, std::string_view head)
     return rest.size() < head.size() ? linesReadBy(reader, rest) : 0;
 }
 
-/// Students' counters have other units too. The tester says how long the first test took.
+/// Infers the unit of the time counter, which varies between students. Compares the counter's range
+/// with the duration that the tester reports for the first test.
 Duration unitByTester(const InputFile& input, Duration usual)
 {
     const auto text = std::string_view(input.text);
@@ -268,7 +279,8 @@ bool hasLineLike(const InputFile& input, std::string_view source)
     return pattern.search(input.head());
 }
 
-/// Go's log does not say which node writes. With a file or a prefix for each, that does.
+/// Adapts a preset to the inputs. For example, Go's log format does not name the writer, so nodes
+/// are taken from files or line prefixes if these differ.
 Mapping fittedTo(Mapping mapping, std::span<const InputFile> inputs)
 {
     if (mapping.name == studentsName && !inputs.empty()) {
@@ -353,7 +365,7 @@ std::vector<MappingRule> speculativePhrases(const std::string& node)
            R"((?: \w+){0,3} ?(?:(?:in)?to|-+>|=+>|→)))"
          + role},
         {R"((?i)(?:follower|candidate|leader)\W{0,3}(?:-+>|=+>|→|to)\W{0,2})" + role},
-        // The new role may have any name.
+        // A transition away from leader counts as a step-down, whatever the new role is called.
         {own + R"(transition\w* to (?!leader)\w+(?:\(.*?\))? from leader(?=\(|\W*$))",
          {{"role", "follower"}}},
         {own
@@ -374,7 +386,7 @@ std::vector<MappingRule> speculativePhrases(const std::string& node)
         {"(?<![不未没])(?:成为|变为|变成|转为|转换为|变回)[了新的 ]*(?i:follower|跟随|追随)",
          {{"role", "follower"}}},
     };
-    if (!node.empty()) { // These are about the line's node only directly behind its name.
+    if (!node.empty()) { // These phrases refer to the writer only if they directly follow its name.
         all.push_back({"^(?>.*?" + node
                        + R"()(?i)\W{0,4}(?:(?:is|was|has been|got|gets)(?: now)? )?)"
                          R"((?:now|elected(?: as)?|selected as|to))"

@@ -24,7 +24,8 @@ constexpr std::size_t maxWordsBeforeTime = 3;
 using LineTexts = std::vector<std::string_view>;
 
 /// Returns the text after the build output and the banner that precede a program's log, as with
-/// `cargo run`. The line numbers of a compiler's excerpts rise like timestamps.
+/// `cargo run`. Otherwise, the rising line numbers in compiler diagnostics could be mistaken for
+/// timestamps.
 std::string_view skipPreamble(std::string_view text)
 {
     constexpr std::uint32_t longestDiagnostic = 60;
@@ -47,8 +48,8 @@ std::string_view skipPreamble(std::string_view text)
     return skipBanner(text.substr(end < text.size() ? end : 0));
 }
 
-/// The first lines of the inputs, in equal parts, without stack traces and the lines of systemd.
-/// They may point into `rooms`.
+/// Returns an equal number of first lines from each input, without stack traces and lines of
+/// systemd. The views may point into `rooms`.
 LineTexts linesToSample(std::span<const InputFile> inputs, std::deque<std::string>& rooms)
 {
     LineTexts texts;
@@ -71,7 +72,8 @@ LineTexts linesToSample(std::span<const InputFile> inputs, std::deque<std::strin
     return texts;
 }
 
-/// Such a column takes few values too, but names no node.
+/// Returns true if the value is a source location, a thread name, a role or a term. Such columns
+/// have few distinct values, like a node column.
 bool namesNoNode(const std::string& value)
 {
     constexpr std::array<std::string_view, 10> parts{
@@ -80,7 +82,7 @@ bool namesNoNode(const std::string& value)
     return std::ranges::any_of(parts, [&](auto part) { return value.find(part) != value.npos; });
 }
 
-/// Guesses the form of a line from the left, column by column.
+/// Guesses the line format from left to right, column by column.
 class LineFormatGuesser
 {
 public:
@@ -94,7 +96,8 @@ public:
     {
         auto time = findTime();
         for (std::size_t column = 0; column < maxColumns; ++column) {
-            // A column of two words brings the time nearer.
+            // findTime() counts words, so the timestamp comes a column earlier if the node column
+            // has two words.
             if (!time.second.empty() && column < time.first && !nodes.empty()
                 && linesThatFit(time.second).size() * 2 > m_lines.size()) {
                 time.first = column;
@@ -103,7 +106,8 @@ public:
                 m_lines = linesThatFit(time.second);
                 m_form += time.second;
             } else if (const auto before = m_form.size(); addColumn()) {
-                // The number that seemed to be the time was a part of this column, as in "node 3".
+                // The number that seemed to be the time is a part of the node column, as in "node
+                // 3".
                 if (m_form.find(" (?<node>", before) != std::string::npos
                     && column + 1 == time.first) {
                     time = {};
@@ -121,7 +125,8 @@ public:
     std::vector<std::string> nodes;
 
 private:
-    /// A column may stand in brackets, have a key, and end with a colon or a bar.
+    /// Returns a pattern for the value and the separator after it: whitespace, optionally with one
+    /// of "|:,-".
     static std::string column(std::string_view value)
     {
         return fmt::format(R"({}(?:\s*[|:,-]\s+|\s+))", value);
@@ -136,7 +141,8 @@ private:
         return fitting;
     }
 
-    /// The ways in which a value is written as a column.
+    /// Returns the patterns for a column with this value: plain, in three kinds of brackets, or as
+    /// `key=value`.
     static std::array<std::string, 5> columnsOf(std::string_view value)
     {
         return {column(value), fmt::format(R"(\[ *{} *\]:?\s*)", value),
@@ -144,7 +150,8 @@ private:
                 column(fmt::format(R"(\w+="?{}"?)", value))};
     }
 
-    /// After how many words the time stands, and its pattern; that is empty if there is none.
+    /// Returns the number of words before the timestamp, and the timestamp's pattern. The pattern
+    /// is empty if the lines have no timestamp.
     [[nodiscard]] std::pair<std::size_t, std::string> findTime() const
     {
         const std::string ofDay = R"(\d\d?:\d\d:\d\d(?:[.,]\d+)?)";
@@ -160,7 +167,7 @@ private:
         if (linesThatFit(glog).size() * 2 > m_lines.size()) {
             return {0, glog};
         }
-        // The number in "Node 1" rises too, from one file to the next.
+        // Exclude the number in "Node 1", which also rises from one file to the next.
         const std::string noName =
             R"((?!(?i)(?<=node |server |peer |replica |leader |follower |candidate |term )\d{1,3}[:,]?\s))";
         for (const auto& time : times) {
@@ -183,7 +190,8 @@ private:
         return {};
     }
 
-    /// A short log may have more lines of banners and settings than lines with this stamp.
+    /// Returns true if the lines with this timestamp are the log, and all others seem to be banners
+    /// or settings. In a short log, the other lines may be the majority.
     [[nodiscard]] bool standsAmongBanners(const std::string& stamp) const
     {
         const auto stamped = linesThatFit(stamp).size();
@@ -192,7 +200,8 @@ private:
                    .empty();
     }
 
-    /// Other numbers than times go up and down, or take few values.
+    /// Returns true if the column is a plausible time. A plain number must mostly rise, because
+    /// other numbers go up and down, or rarely change.
     [[nodiscard]] bool mostlyRises(const std::string& more) const
     {
         auto pattern = Pattern::compile(m_form + more, Pattern::Anchors::Text).value();
@@ -212,7 +221,8 @@ private:
                 || (rises > falls * 3 && rises * 20 > m_lines.size()));
     }
 
-    /// The column with the values that it takes, if nearly all lines have it.
+    /// Returns the pattern and the distinct values of the next column, if at least 70 % of the
+    /// lines match `value` there.
     [[nodiscard]] std::pair<std::string, std::set<std::string>> find(std::string_view name,
                                                                      std::string_view value) const
     {
@@ -229,7 +239,8 @@ private:
                 }
             }
             if (fitting > 0 && fitting * 10 >= m_lines.size() * 7) {
-                // After the time, the other lines are understood without it.
+                // A column after the timestamp can be optional, so that lines without it still
+                // match.
                 const bool optional =
                     fitting < m_lines.size() && m_form.find("(?<time>") != std::string::npos;
                 return {optional ? "(?:" + each + ")?" : each, std::move(values)};
@@ -238,8 +249,8 @@ private:
         return {};
     }
 
-    /// The lines that lack the column of nodes may begin with such a name in another way:
-    /// "[S0 | term=1]".
+    /// Extends the node column's pattern for lines that put the node's name in another form, such
+    /// as "[S0 | term=1]".
     [[nodiscard]] std::string withOtherForm(const std::string& usual) const
     {
         const auto prefix = prefixOfNodes(nodes);
@@ -261,12 +272,13 @@ private:
             m_form += topic.first;
             return true;
         }
-        // A counter takes few values too, and belongs to the line's text.
+        // A counter such as "term=3" has few values, like a node column, but belongs to the message
+        // text.
         if (linesThatFit(R"((?i:\w*(?:term|epoch|ballot|view|round|index))=)").size() * 2
             > m_lines.size()) {
             return false;
         }
-        // A number before a place in the source code is that of a thread.
+        // A number before a source location is a thread id.
         if (const auto thread = find("", R"(\d+ +[\w./@-]+\.[a-z]{1,4}:\d+\]?)").first;
             !thread.empty()) {
             m_form += thread;
@@ -291,7 +303,7 @@ private:
                 return true;
             }
         }
-        // A place in the source code, or the number of a process.
+        // Skip a source location or a process id.
         const auto skipped = find("", R"([\w./-]+\.[a-z]{1,4}:\d+\]?|\d+)").first;
         m_form += skipped;
         return !skipped.empty();
@@ -320,7 +332,7 @@ std::optional<Mapping> proposeForJson(std::span<const InputFile> inputs, bool ne
     if (objects == 0 || objects < others) {
         return std::nullopt;
     }
-    // The keys of roles and terms may first occur in a late election.
+    // The keys for roles and terms may first occur in an election late in the log.
     for (const auto& input : inputs) {
         const auto elections = electionLinesOf(input);
         LineIterator lines(elections);
@@ -360,7 +372,7 @@ Mapping presetOrGuess(std::span<const InputFile> inputs)
     };
     Mapping tests;
     addGoTests(tests);
-    const bool hasTests = share(tests.run) > 0; // Each file may then have a whole cluster.
+    const bool hasTests = share(tests.run) > 0; // with tests, each file may hold a whole cluster
     if (!hasTests && !guesser.nodes.empty() && isFalseNodeColumn(mapping.lines.front(), inputs)) {
         guesser = LineFormatGuesser(lines, false);
         mapping.lines = {guesser.form()};

@@ -8,7 +8,9 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t reachOfVerb = 26;
-constexpr unsigned maxBetweenPeers = 16; ///< a number further away is of another kind, as a port
+/// The max difference between the numbers of two nodes. A more distant number is something else,
+/// such as a port.
+constexpr unsigned maxBetweenPeers = 16;
 
 std::string_view beforeNumber(std::string_view name)
 {
@@ -23,7 +25,8 @@ std::optional<unsigned> numberAtEnd(std::string_view name)
     return read.ec == std::errc() ? std::optional(number) : std::nullopt;
 }
 
-/// "2" if the text ends with "Node 2" or "node-2 has", but not with "vote from node 2".
+/// Returns "2" if the text ends with "Node 2" or "node-2 has". Returns an empty string if the node
+/// is not the subject, as in "vote from node 2".
 std::string_view subjectAtEnd(std::string_view text)
 {
     for (const std::string_view word : {" been", " has", " was", " is"}) {
@@ -41,7 +44,8 @@ std::string_view subjectAtEnd(std::string_view text)
     return !isObject && std::ranges::count(nouns, noun) > 0 ? number : std::string_view();
 }
 
-/// The number of the node that wins in this text, or else of the one that campaigns or follows.
+/// Returns the number of the node that the text describes as a winner, or if `wins` is false, as a
+/// candidate or follower.
 std::string_view subjectOfRole(std::string_view text, bool wins)
 {
     for (auto at = text.find(' '); at != text.npos; at = text.find(' ', at + 1)) {

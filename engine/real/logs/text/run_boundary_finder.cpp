@@ -5,14 +5,16 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// A Raft with a leader writes more often than this, if it logs its heartbeats at all.
+/// The min pause that can separate two runs. A cluster with a leader logs more often than this, if
+/// it logs heartbeats at all.
 constexpr Duration silenceBetweenRuns = std::chrono::seconds(2);
 
 constexpr std::size_t linesAhead = 60;
 constexpr std::size_t lookAheadCost = 30;
 constexpr std::size_t maxCredit = 5 * lookAheadCost;
 
-/// A node that has written this many lines since the first leader has heard of its term.
+/// After writing this many lines since the first leader appeared, a node is assumed to know that
+/// leader's term.
 constexpr std::size_t linesToSettle = 5;
 
 bool isSilence(const std::optional<Timestamp>& from, const std::optional<Timestamp>& to)
@@ -55,7 +57,8 @@ std::optional<Timestamp> RunBoundaryFinder::stampOf(const ParsedLine& line) cons
                                        : line.line.stamp;
 }
 
-/// Other lines may tell of a vote long after it, so they count only in a log without that role.
+/// Returns true if the line shows a campaign. Indirect lines may mention a vote long after it was
+/// cast, so they count only if the log has no candidate role.
 bool RunBoundaryFinder::showsCampaign(const ParsedLine& line) const
 {
     return m_hasCandidates ? hasRole(line, 'c') : line.has(MeaningSlot::SeenCandidate);
@@ -108,7 +111,7 @@ RunBoundaryFinder::Boundary RunBoundaryFinder::boundaryBefore(const ParsedLine& 
     auto boundary = Boundary::None;
     m_hasCandidates = m_hasCandidates || hasRole(line, 'c');
     m_credit = std::min(m_credit + 1, maxCredit);
-    // A column of roles says "candidate" in many lines, which must not each cost a look.
+    // Rate-limit lookAhead() with m_credit, because a role column says "candidate" in many lines.
     if (m_hasLeader
         && (followsSilence
             || (m_credit >= lookAheadCost && (showsCampaign(line) || isBackInTermZero(line))))) {

@@ -26,7 +26,7 @@ bool hasFatalLevel(const ParsedLine& line, std::string_view text, bool hasPostgr
             ? inLowerCase(level.group(level.group(1U).empty() ? 2U : 1U))
             : "";
     }
-    // PostgreSQL puts two blanks after its levels.
+    // In PostgreSQL, FATAL ends only one session. Its lines have two spaces after the level.
     const bool endsSession =
         hasPostgresLevels || line.searched.find("FATAL:  ") != std::string_view::npos;
     return name == "panic" || (name == "fatal" && !endsSession)
@@ -49,7 +49,7 @@ void StopDetector::add(const ParsedLine& line, EventRef event, NodeId node)
 {
     auto& log = m_nodes[node];
     if (isSystemdLine(line.line)) {
-        // A mapping that reads the line knows better.
+        // If the mapping has already interpreted this line, that interpretation takes precedence.
         const bool isRead = line.clue != ElectionClue::None || line.has(MeaningSlot::Started)
             || line.has(MeaningSlot::Crashed);
         if (auto change = isRead ? std::nullopt : unitChangeIn(line.line)) {
@@ -58,7 +58,7 @@ void StopDetector::add(const ParsedLine& line, EventRef event, NodeId node)
         return;
     }
     if (line.line.exitCode && line.clue == ElectionClue::None && !line.has(MeaningSlot::Crashed)) {
-        // The node's own line about its end says more, and has a timestamp.
+        // Prefer the node's own line about its exit, which says more and has a timestamp.
         const auto clue = clueOfExit(line.line);
         const auto own =
             std::exchange(clue == ElectionClue::Fatal ? log.fatalLine : log.possibleShutdown, {});
@@ -86,7 +86,7 @@ void StopDetector::add(const ParsedLine& line, EventRef event, NodeId node)
 
 void StopDetector::addPhrases(const ParsedLine& line, EventRef event, NodeLog& log)
 {
-    // Most lines fail this test, which is quick.
+    // This cheap test rejects most lines.
     thread_local auto cue =
         Pattern::compile("(?i)shut|sig|fatal|panic|abort|exiting|LOG: ", Pattern::Anchors::Text)
             .value();
@@ -99,7 +99,8 @@ void StopDetector::addPhrases(const ParsedLine& line, EventRef event, NodeLog& l
         log.fatalLine = log.fatalLine ? log.fatalLine : event;
         return;
     }
-    // The process has crashed only if its next line is a start, or if there is no next line.
+    // A fatal line means a crash only if the node's next line is a start, or if there is no next
+    // line.
     const bool starts = line.has(MeaningSlot::Started);
     if (const auto fatal = std::exchange(log.fatalLine, {})) {
         log.stops.emplace_back(fatal, starts ? ElectionClue::Fatal : ElectionClue::FatalError);
@@ -122,8 +123,9 @@ void StopDetector::addPhrases(const ParsedLine& line, EventRef event, NodeLog& l
     }
 }
 
-/// `journalctl -u` shows one unit, whatever its program is called. The node then writes nothing
-/// between that unit's end and its next start.
+/// Returns true if systemd's lines are all about the node's own unit, as with `journalctl -u`. The
+/// unit's name may differ from the program's. The node must have written nothing between the unit's
+/// stop and its next start.
 bool StopDetector::showsOnlyOwnUnit(const NodeLog& log)
 {
     std::set<std::string_view> units;
@@ -155,7 +157,8 @@ void StopDetector::reportUnits(const NodeLog& log, NodeId node, RunBuilder& buil
     for (const auto& [event, change, linesBefore] : log.unitLines) {
         const bool isOwn = isOnlyUnit || change.isNamedAfter(program);
         const bool wasDown = std::exchange(isOwn ? isDown : isOtherDown, change.leavesDown());
-        // systemd also reports a failed unit as not started, and as stopped before it restarts it.
+        // Report each failure only once. After a unit has failed, systemd also logs "Failed to
+        // start", and "Stopped" before a restart.
         if (change.kind == Kind::GivenUp ? !wasDown : change.kind == Kind::Failed && !isOwn) {
             builder.knownEpisodes().push_back(
                 {event,
@@ -174,7 +177,7 @@ void StopDetector::reportUnits(const NodeLog& log, NodeId node, RunBuilder& buil
 
 void StopDetector::reportTo(RunBuilder& builder) const
 {
-    // Stops alone do not make a log one of Raft.
+    // If the log has no Raft facts apart from stops, do not check Raft's rules.
     if (auto& options = builder.raftOptions(); builder.facts().empty() && !options.onLeaders) {
         options.rules = RaftRuleSet::None;
     }

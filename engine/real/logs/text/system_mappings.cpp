@@ -5,9 +5,10 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// The layouts of its own distribution, of Kafka's and of Hadoop's. An epoch is the upper half of a
-/// zxid. A leader has none until a quorum has accepted it. A deposed leader still answers that it
-/// leads, so only a node without a leader believes it.
+/// Reads ZooKeeper's logs in the layouts of its own distribution, of Kafka and of Hadoop. An epoch
+/// is the upper half of a zxid. A leader has no epoch until a quorum has accepted it. A deposed
+/// leader still responds that it leads, so such a response counts only at a node that is looking
+/// for a leader.
 constexpr std::string_view zooKeeperMapping = R"x(name ZooKeeper
 line (?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[.,]\d+Z?) (?:\[myid:\d*\] )?- (?<topic>[A-Z]+) +\[.*?@\d+\] - (?<text>.*)
 line (?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[.,]\d+Z?)\]? (?<topic>[A-Z]{4,5}) +(?:\[\S.*?\] )?(?:[\w.$]+[.:]\w+: )?(?<text>.*)
@@ -53,8 +54,8 @@ match No space left on device
   cause full
 )x";
 
-/// PostgreSQL's own lines often stand between those of Patroni. Two primaries may choose the same
-/// timeline one after the other, so no rule of Raft applies.
+/// Reads Patroni's logs, which often include PostgreSQL's own lines. Raft's rules are not checked,
+/// because two successive primaries may choose the same timeline.
 constexpr std::string_view patroniMapping = R"x(name Patroni
 line (?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:,\d+)?(?: [-+]\d{4})?) (?<topic>[A-Z]+): +(?<text>.*)
 line (?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?) [A-Z+-].{0,120}?\b(?<topic>LOG|FATAL|PANIC|ERROR|WARNING|DETAIL|HINT|STATEMENT): +(?<text>.*)

@@ -18,14 +18,15 @@ constexpr std::size_t eventsOfSample = 300;
 constexpr std::size_t linesOfSample = 5'000;
 constexpr std::size_t maxAbortedSearches = 200;
 
-/// What the first lines of an input show.
+/// A summary of the first lines of an input.
 struct InputSample
 {
     std::size_t events = 0;
     std::optional<Timestamp> first{};
     std::set<std::string> nodes{};
 
-    /// By the source in the lines' prefix, which is empty without one.
+    /// The nodes for each source in the line prefixes. Lines without a prefix have the empty
+    /// source.
     std::map<std::string, std::set<std::string>, std::less<>> nodesBySource{};
 };
 
@@ -55,7 +56,8 @@ InputSample sampleOf(std::string_view text, const Mapping& mapping, LineReader& 
     return glance;
 }
 
-/// The tests of 6.824's sharded store run several groups, whose nodes have the same numbers.
+/// Returns true for the tests of 6.824's sharded store. They run several Raft groups whose nodes
+/// have the same numbers.
 bool isTestOfShards(std::string_view name)
 {
     constexpr std::array<std::string_view, 7> parts{
@@ -65,7 +67,8 @@ bool isTestOfShards(std::string_view name)
         && std::ranges::any_of(parts, [&](auto part) { return name.find(part) != name.npos; });
 }
 
-/// These tests of 6.824 kill nodes and start new ones, while the killed ones still write.
+/// Returns true for the tests of 6.824 that kill nodes and start new ones, while the killed nodes
+/// still write.
 bool isTestOfRestarts(std::string_view name)
 {
     constexpr std::array<std::string_view, 5> parts{"persist", "Figure 8", "churn", "crash",
@@ -74,8 +77,8 @@ bool isTestOfRestarts(std::string_view name)
         && std::ranges::any_of(parts, [&](auto part) { return name.find(part) != name.npos; });
 }
 
-/// Reads all inputs by one mapping. The n-th runs of the files are one run, unless each file has
-/// a whole cluster.
+/// Reads all inputs with one mapping. The n-th run of every file is merged into one run, unless
+/// each file holds a whole cluster.
 class TextLogReader
 {
 public:
@@ -88,7 +91,7 @@ public:
         for (const auto& input : job.inputs) {
             m_samples.push_back(sampleOf(input.text, mapping, m_reader));
         }
-        // The log of a whole cluster may name its nodes only in a late election.
+        // The log of a whole cluster may name its nodes only in an election late in the file.
         if (m_samples.size() == 1 && m_samples.front().nodes.empty()
             && m_reader.canFill(MeaningSlot::Node)) {
             m_samples.front().nodes =
@@ -115,7 +118,8 @@ public:
     }
 
 private:
-    /// Files that have the same several nodes are what several runs of a test have written.
+    /// Returns true if each file holds a whole cluster. That is assumed if a file has several
+    /// nodes, and shares a node with an earlier file, as with repeated runs of a test.
     [[nodiscard]] bool filesAreRuns() const
     {
         std::set<std::string> all;
@@ -127,7 +131,8 @@ private:
                });
     }
 
-    /// A node's files are read by their first times: log.1 is older than log.
+    /// Returns the inputs sorted by their first timestamps, so that a node's log.1 is read before
+    /// its log.
     [[nodiscard]] std::vector<std::uint32_t> orderOfInputs() const
     {
         std::vector<std::uint32_t> order(m_samples.size());
@@ -135,7 +140,8 @@ private:
         if (!m_apart) {
             std::ranges::stable_sort(order, {}, [&](std::uint32_t input) {
                 const auto& first = m_samples[input].first;
-                // Without stamps, the files of one clock are in the true order.
+                // Break ties by node name, except for files without timestamps that share a clock
+                // or have several nodes. Those files keep their given order.
                 const bool isFree =
                     first || (!m_mapping.oneClock && m_samples[input].nodes.size() < 2);
                 return std::pair(first.value_or(Timestamp{}).time,
@@ -145,7 +151,8 @@ private:
         return order;
     }
 
-    /// The node of a line that names none. It is empty if the line belongs to the whole cluster.
+    /// Returns the node to use for a line that names no node. The result is empty if the line
+    /// belongs to the whole cluster.
     [[nodiscard]] std::string_view writerFor(std::uint32_t input, std::string_view source) const
     {
         const auto& glance = m_samples[input];
@@ -159,8 +166,8 @@ private:
             : std::string_view();
     }
 
-    /// Whether the lines of several nodes may share the file's lane, where they would seem to
-    /// contradict each other.
+    /// Returns true if the file may hold lines of several nodes that cannot be told apart. On one
+    /// lane, those lines would seem to contradict each other.
     bool mixesNodes(std::uint32_t input)
     {
         const LineIterator head(m_job.inputs[input].head());
@@ -170,7 +177,8 @@ private:
             && (m_samples.size() == 1 || m_reader.nextRun(head));
     }
 
-    /// The only lane of a guessed form has its file's name, which would be taken for a node's.
+    /// Returns true if nothing identifies a node in a log with a guessed format. The only lane then
+    /// has the file's name, which a user could mistake for a node's name.
     [[nodiscard]] bool hasNoNodes() const
     {
         return m_samples.size() == 1 && m_mapping.name.empty() && m_mapping.rules.empty()
@@ -179,23 +187,24 @@ private:
             && m_samples.front().nodes.empty() && originsOf(m_job.inputs).empty();
     }
 
-    /// Where the reading of one input stands.
+    /// The state of reading one input.
     struct ReadState
     {
         std::uint32_t input = 0;
         std::size_t run = 0;
-        bool named = false; ///< the run's own line has been read
-        bool begun = false; ///< the run has a line of this input
-        bool ended = false; ///< the next event belongs to the next run
-        bool between = false; ///< nodes of the run before may still be writing
+        bool named = false; ///< true if the line that begins and names the run has been read
+        bool begun = false; ///< true if the run has an event from this input
+        bool ended = false; ///< true if the next event belongs to the next run
+        bool between = false; ///< true between tests, where old nodes may still write
         bool moreRuns = true;
         EventRef last{}; ///< the event that a stack trace belongs to
-        std::string_view source{}; ///< of the line before
-        std::map<std::string_view, EventRef> lastOfOthers{}; ///< the same for the other sources
-        std::string group{}; ///< of the line before
+        std::string_view source{}; ///< the source of the previous line
+        std::map<std::string_view, EventRef> lastOfOthers{}; ///< `last` for each other source
+        std::string group{}; ///< the Raft group of the previous line
     };
 
-    /// The first group of a run takes the run's place.
+    /// Returns the writer for the current Raft group. The first group of a run uses the run's own
+    /// writer.
     LineEventWriter& groupAt(const ReadState& at)
     {
         auto& run = m_runs[at.run];
@@ -223,7 +232,7 @@ private:
         }
     }
 
-    /// Makes a run of each group, after the run that it belongs to.
+    /// Turns each Raft group into a separate run, directly after the run that contains the group.
     void separateGroups()
     {
         std::vector<LineEventWriter> all;
@@ -254,7 +263,8 @@ private:
         m_runs = std::move(all);
     }
 
-    /// At the beginning and after foreign text, lines belong to the next node that is named.
+    /// Finds the next line that names a node, and assigns the lines before it to that node. This is
+    /// needed at the start of a file and after unrecognised text.
     void lookAhead(LineIterator lines)
     {
         constexpr std::size_t maxLines = 500;
@@ -305,7 +315,8 @@ private:
         }
     }
 
-    /// Returns true for a lifecycle line whose node is known.
+    /// Returns true for a line of systemd, a container exit or a crash message, if the line's node
+    /// is known.
     bool isOwnLifecycleLine(const ParsedLine& line, const ReadState& at)
     {
         return isLifecycleLine(line.line) && !at.ended && !m_mixes
@@ -322,7 +333,8 @@ private:
             at.source = line.line.source;
             at.last = at.lastOfOthers[at.source];
         }
-        // A form that takes any line would make events of a stack trace.
+        // A catch-all line format also matches the lines of a stack trace. Lines that yield only
+        // text can therefore still be continuation lines.
         const bool isBare =
             (line.filledSlots & ~(1U << static_cast<unsigned>(MeaningSlot::Text))) == 0;
         const bool isEvent = line.kind == Is::Event || isOwnLifecycleLine(line, at);
@@ -361,7 +373,8 @@ private:
         runAt(at).builder.countParsed(line.lines);
     }
 
-    /// Nothing unless the only input has the lines of several nodes of one Raft.
+    /// Returns a finder for runs that were appended to one file. Returns nullopt unless there is a
+    /// single input with several nodes of one Raft group.
     [[nodiscard]] std::optional<RunBoundaryFinder> appendedRuns() const
     {
         if (m_samples.size() > 1 || m_samples.front().nodes.size() < 2 || !m_mapping.checksRaft
@@ -478,11 +491,12 @@ private:
     std::vector<std::string> m_fileNodes;
     std::vector<InputSample> m_samples;
     bool m_apart = false;
-    bool m_mixes = false; ///< of the input that is being read
+    bool m_mixes = false; ///< mixesNodes() for the current input
     std::vector<LineEventWriter> m_runs;
-    std::map<std::size_t, std::string> m_firstGroups; ///< by run
-    std::map<std::pair<std::size_t, std::string>, LineEventWriter> m_groups; ///< the others
-    std::map<std::string_view, std::string> m_nearby; ///< the newest node of each source
+    std::map<std::size_t, std::string> m_firstGroups; ///< the first Raft group of each run
+    /// the further groups of each run
+    std::map<std::pair<std::size_t, std::string>, LineEventWriter> m_groups;
+    std::map<std::string_view, std::string> m_nearby; ///< the node that each source has named last
     std::vector<std::string> m_remarks;
 };
 

@@ -8,10 +8,11 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Later letters are often those of a payload.
+/// The number of letters that define a line's shape. Later letters often belong to a payload.
 constexpr std::size_t lettersOfShape = 48;
 
-/// The last alternative is the Chinese word. As bytes it is found more quickly.
+/// Matches a term in any wording. The escaped bytes are the Chinese word for "term"; a byte search
+/// is faster than a UTF-8 search.
 constexpr std::string_view anyTerm =
     R"((?:(?<![A-Za-z])(?:(?i:(?:new|cur|current|my)?term)|T)|\xe4\xbb\xbb\xe6\x9c\x9f))"
     R"((?:[^\w-]{0,4}| is\W{0,3}| to )(\d{1,9})\b(?!:\d\d:|-\d\d-))";
@@ -23,7 +24,7 @@ std::uint64_t numberOfTerm(std::string_view text)
     return term;
 }
 
-/// FNV-1a of the first letters.
+/// Returns the line's shape: an FNV-1a hash of its first letters, which ignores all digits.
 std::uint64_t shapeOfLine(std::string_view text)
 {
     std::uint64_t hash = 0xcbf29ce484222325;
@@ -37,11 +38,11 @@ std::uint64_t shapeOfLine(std::string_view text)
     return hash;
 }
 
-/// The numbers of a line besides its term, without times and places in the source.
+/// The numbers in a line, apart from its term, times and source locations.
 struct NumbersOfLine
 {
-    std::string_view subject{}; ///< the first, if it is small and stands before the term
-    std::size_t others = 0; ///< than the writer, or without a writer than the subject
+    std::string_view subject{}; ///< the first number, if it is small and precedes the term
+    std::size_t others = 0; ///< how many numbers are neither the writer nor `subject`
 };
 
 NumbersOfLine numbersOfLine(std::string_view text, std::string_view term, std::string_view writer)
@@ -122,7 +123,7 @@ void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef
         m_leaders[member.term].try_emplace(node, line);
     }
     if (!isRead) {
-        // A campaign's line may bear the term before it.
+        // A campaign's line may have the term before the increment.
         const bool campaigns = member.role == RaftRole::Candidate && !writer.empty()
             && term >= member.campaign && term <= member.campaign + 1;
         m_unread[shapeOfLine(text)].try_emplace(
@@ -131,8 +132,9 @@ void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef
     }
 }
 
-/// A claim follows a campaign. Without one, the line must have a shape that leaders write, or be
-/// about little else than the node and the term.
+/// Returns true if the unparsed line could be a claim of leadership. A claim follows a campaign. If
+/// campaigns are unknown, the line must have a shape that leaders write, or few numbers besides the
+/// node and the term.
 bool UnparsedLeaderDetector::couldClaim(const UnparsedLine& unread,
                                         std::size_t leadersOfShape) const
 {
@@ -142,8 +144,9 @@ bool UnparsedLeaderDetector::couldClaim(const UnparsedLine& unread,
     return leadersOfShape > 3 || unread.numbers <= (m_showsCampaigns ? 0U : 2U);
 }
 
-/// A second leader is rare. So a shape is harmless if other nodes than the leader write it again
-/// and again, or if it is written in term 0, or by a winner before its win.
+/// Searches the unparsed lines for a possible second leader of a term. A second leader is rare, so
+/// a line shape is harmless if non-leaders write it often. A shape is also harmless if it occurs in
+/// term 0, or if a winner writes it before its win.
 UnparsedLeaderDetector::Assessment
 UnparsedLeaderDetector::assess(const LeadersByTerm& inferred) const
 {
@@ -162,7 +165,9 @@ UnparsedLeaderDetector::assess(const LeadersByTerm& inferred) const
             if (led != leaders.end() && led->second.contains(node)) {
                 ++ofLeaders;
                 precedesWin = precedesWin || unread.line < led->second.at(node);
-            } else { // In a term without a known leader, one of the writers may be it.
+            } else {
+                // If the term has no known leader, one writer may be its leader, so do not count
+                // the first writer.
                 ofOthers += led != leaders.end() || term == lastTerm ? 1 : 0;
                 precedesWin = precedesWin || term == 0;
             }

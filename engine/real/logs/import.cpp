@@ -14,7 +14,7 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::string_view textFormat = "text";
-/// Each of up to 1,000 runs stores the list.
+/// The max number of file names in a list. Each of up to 1,000 runs stores a copy of the list.
 constexpr std::size_t maxFilesNamed = 200;
 
 /// An importer, and how well each input fits it.
@@ -44,7 +44,8 @@ ImporterMatch choiceOf(const Importer& importer, std::span<const InputFile> inpu
     return choice;
 }
 
-/// Without an importer if nothing reads the inputs.
+/// Returns the importer that fits the inputs best. The result's `importer` is null if no importer
+/// can read them.
 ImporterMatch bestChoice(std::span<const InputFile> inputs)
 {
     ImporterMatch best{.best = FormatMatch::Companion};
@@ -66,7 +67,8 @@ const Importer* importerNamed(std::string_view id)
     return found != all.end() ? &*found : nullptr;
 }
 
-/// For a format that the caller names: the files that fit it, or else all that are text.
+/// Selects the inputs for a format that the caller has specified. A text file from a folder is left
+/// out only if it is a mapping, or if it does not fit the format while another file does.
 ImporterMatch forcedChoice(const Importer& importer, std::span<const InputFile> inputs)
 {
     auto choice = importer.id == textFormat ? ImporterMatch{&importer} : choiceOf(importer, inputs);
@@ -124,7 +126,8 @@ Result<std::vector<ImportedRun>> readChoice(const ImporterMatch& choice,
     return choice.importer->read({fitting, progress, mapping});
 }
 
-/// One journal may have both etcd and a user of hashicorp/raft.
+/// Imports the inputs with the best importer. After etcd's importer, also tries that of
+/// hashicorp/raft, because one journal may contain both kinds of logs.
 Result<std::vector<ImportedRun>> readByContent(std::span<const InputFile> inputs,
                                                const Progress& progress)
 {

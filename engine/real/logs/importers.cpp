@@ -19,7 +19,8 @@ std::span<const Importer> importers()
                  readOpenTelemetry},
         Importer{"jaeger", "a Jaeger trace", recogniseJaeger, readJaeger},
         Importer{"zipkin", "a Zipkin trace", recogniseZipkin, readZipkin},
-        // Before the logs, because its folder has those of the nodes.
+        // Jepsen comes before the log formats, because a Jepsen folder also contains the nodes'
+        // logs.
         Importer{"jepsen", "a run of Jepsen or Maelstrom", recogniseJepsen, readJepsenRuns},
         Importer{"etcd-trace", "a trace of etcd/raft", recogniseEtcdTrace, readEtcdTrace},
         Importer{"etcd", "a log of etcd", recogniseEtcd, readEtcd},

@@ -8,7 +8,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(LateAnswers, OfProbesFromBeforeACrashCountForNothing)
+TEST(LateResponses, ToProbesFromBeforeACrashAreIgnored)
 {
     auto parameters = plain();
     parameters.unhealthyAfter = 2;
@@ -25,7 +25,7 @@ TEST(LateAnswers, OfProbesFromBeforeACrashCountForNothing)
 }
 
 // Results of requests from before an ejection say nothing about the backend after its return.
-TEST(LateAnswers, OfRequestsFromBeforeAnEjectionDoNotEjectAgain)
+TEST(LateResponses, ToRequestsFromBeforeAnEjectionDoNotEjectAgain)
 {
     auto parameters = plain();
     parameters.ejectAfter = 2;
@@ -50,7 +50,7 @@ TEST(LateAnswers, OfRequestsFromBeforeAnEjectionDoNotEjectAgain)
     EXPECT_EQ(balancer.upstream(3).standing, Standing::SlowStart);
 }
 
-TEST(OldRequests, DoNotTakeBackWhatAnotherOperatorHasChangedSince)
+TEST(OldRequests, DoNotRevertALaterChangeByAnotherOperator)
 {
     Driven balancer(balancerNode);
     const auto id = balancer.ask(Weigh{{5, 1, 1}}, 1);
@@ -60,7 +60,7 @@ TEST(OldRequests, DoNotTakeBackWhatAnotherOperatorHasChangedSince)
     EXPECT_EQ(balancer.machine().configuration().weights, (std::vector<std::uint32_t>{1, 1, 1}));
 }
 
-TEST(OldRequests, OfAnOperatorWhoHasAskedForMoreAreIgnored)
+TEST(OldRequests, AreIgnoredAfterANewerRequestOfTheSameOperator)
 {
     Driven balancer(balancerNode);
     const auto id = balancer.ask(Drain{b1});

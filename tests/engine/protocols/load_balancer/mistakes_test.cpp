@@ -109,24 +109,24 @@ std::vector<Case> cases()
             {"forgetsDraining", aBalancerCrashesWhileABackendIsDrained}};
 }
 
-class LoadBalancerMistakes : public testing::TestWithParam<Case>
+class LoadBalancerInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(LoadBalancerMistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(LoadBalancerInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(loadBalancerProtocol(), GetParam());
 }
 
-TEST_P(LoadBalancerMistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(LoadBalancerInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(LoadBalancer, LoadBalancerMistakes, testing::ValuesIn(cases()),
+INSTANTIATE_TEST_SUITE_P(LoadBalancer, LoadBalancerInjectedBugs, testing::ValuesIn(cases()),
                          Case::name);
 
-TEST(LoadBalancerMistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(LoadBalancerMistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(loadBalancerProtocol(), cases());
 }

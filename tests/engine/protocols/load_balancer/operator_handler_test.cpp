@@ -22,7 +22,7 @@ Parameters two()
     return parameters;
 }
 
-TEST(Operators, WeightsChangeTogetherAndAreOnDiskBeforeTheAnswer)
+TEST(OperatorHandler, WeightsChangeTogetherAndAreOnDiskBeforeTheResponse)
 {
     Driven balancer(2, two());
     const auto id = balancer.ask(Weigh{{0, 2, 1}});
@@ -35,7 +35,7 @@ TEST(Operators, WeightsChangeTogetherAndAreOnDiskBeforeTheAnswer)
     EXPECT_EQ(balancer.upstream(fourth.value).chosen, 6U);
 }
 
-TEST(Operators, WeightsThatMeanNothingAreRefused)
+TEST(OperatorHandler, InvalidWeightsAreRefused)
 {
     Driven balancer(2, two());
     EXPECT_EQ(balancer.refusal(balancer.ask(Weigh{{1, 1}})),
@@ -49,7 +49,7 @@ TEST(Operators, WeightsThatMeanNothingAreRefused)
     EXPECT_EQ(balancer.machine().configuration().version, 0U);
 }
 
-TEST(Operators, ADrainedBackendEndsWhatItHasAndGetsNothingNew)
+TEST(OperatorHandler, ADrainedBackendFinishesItsRequestsAndGetsNoNewOnes)
 {
     Driven balancer(2, two());
     ASSERT_EQ(balancer.ask(1), third);
@@ -65,7 +65,7 @@ TEST(Operators, ADrainedBackendEndsWhatItHasAndGetsNothingNew)
     EXPECT_EQ(balancer.upstream(third.value).standing, Standing::SlowStart);
 }
 
-TEST(Operators, DrainingSurvivesACrashAndIsNoNewVersionTheSecondTime)
+TEST(OperatorHandler, DrainingSurvivesACrashAndRepeatingItAddsNoVersion)
 {
     Driven balancer(2, two());
     balancer.ask(Drain{third});
@@ -75,7 +75,7 @@ TEST(Operators, DrainingSurvivesACrashAndIsNoNewVersionTheSecondTime)
     EXPECT_EQ(balancer.machine().configuration().version, 1U);
 }
 
-TEST(Operators, TheOtherBalancersAreToldUntilTheyKnow)
+TEST(OperatorHandler, ResendsAChangeUntilTheOtherBalancersHaveIt)
 {
     Driven balancer(2, two());
     balancer.ask(Weigh{{1, 2, 3}});
@@ -92,7 +92,7 @@ TEST(Operators, TheOtherBalancersAreToldUntilTheyKnow)
     EXPECT_FALSE(balancer.sentTo<Configure>(3)) << "it knows";
 }
 
-TEST(Operators, NoTwoBalancersUseTheSameVersionAndTheHigherCounts)
+TEST(OperatorHandler, NoTwoBalancersUseTheSameVersionAndTheHigherWins)
 {
     Driven one(2, two());
     Driven other(3, two());
@@ -114,7 +114,7 @@ TEST(Operators, NoTwoBalancersUseTheSameVersionAndTheHigherCounts)
 }
 
 // A peer can be another build, or malicious.
-TEST(Operators, WhatNoNodeOfThePlanSaysIsPassedOver)
+TEST(OperatorHandler, InvalidMessagesAndUnexpectedSendersAreIgnored)
 {
     Driven balancer(2, two());
     balancer.receive(3, Configure{{7, {1, 1}, {}}});
@@ -136,7 +136,7 @@ TEST(Operators, WhatNoNodeOfThePlanSaysIsPassedOver)
     EXPECT_EQ(agent.machine().queue(), 0U);
 }
 
-TEST(Operators, SlowAndFailHaveTheirRanges)
+TEST(OperatorHandler, SlowAndFailHaveTheirRanges)
 {
     Driven backend(4, two());
     EXPECT_EQ(backend.answer<Condition>(backend.ask(Slow{3}))->times, 3);

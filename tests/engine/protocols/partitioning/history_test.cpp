@@ -35,7 +35,7 @@ TEST(KeyHistories, BeginWithNothing)
     EXPECT_FALSE(history.allows(ObservedValue{true, {}}, 1));
 }
 
-TEST(KeyHistories, AWriteIsSeenByWhoAsksAfterItsAnswer)
+TEST(KeyHistories, AWriteIsVisibleToReadsThatStartAfterItsResponse)
 {
     const auto history = written();
     EXPECT_TRUE(history.allows(nothing, 15)) << "it began before the write had ended";
@@ -47,7 +47,7 @@ TEST(KeyHistories, AWriteIsSeenByWhoAsksAfterItsAnswer)
 }
 
 // The order of two overlapping writes is unknown.
-TEST(KeyHistories, WritesAtTheSameTimeHaveNoOrder)
+TEST(KeyHistories, ConcurrentWritesHaveNoOrder)
 {
     auto history = written();
     history.write(request(2), "2", 15);
@@ -57,7 +57,7 @@ TEST(KeyHistories, WritesAtTheSameTimeHaveNoOrder)
     EXPECT_FALSE(history.allows(nothing, 30));
 }
 
-TEST(KeyHistories, AReadThatWasAnsweredGivesThemAnOrder)
+TEST(KeyHistories, ACompletedReadOrdersConcurrentWrites)
 {
     auto history = written();
     history.write(request(2), "2", 15);
@@ -68,7 +68,7 @@ TEST(KeyHistories, AReadThatWasAnsweredGivesThemAnOrder)
     EXPECT_TRUE(history.allows(value("1"), 55));
 }
 
-TEST(KeyHistories, AWriteWithoutAnAnswerMayBeSeenOrNot)
+TEST(KeyHistories, AWriteWithoutAResponseMayBeVisibleOrNot)
 {
     auto history = written();
     history.write(request(2), "2", 30);
@@ -96,7 +96,7 @@ TEST(KeyHistories, BeginAgainWithWhatIsLeftOfALostNode)
     EXPECT_TRUE(history.allows(value("1"), 60)) << "the session is lost, a retry counts again";
 }
 
-TEST(KeyHistories, JudgeNothingThatTheyHaveForgotten)
+TEST(KeyHistories, DoNotCheckWhatTheyHaveForgotten)
 {
     KeyHistory history;
     for (std::uint32_t i = 1; i <= 1000; ++i) {
@@ -108,7 +108,7 @@ TEST(KeyHistories, JudgeNothingThatTheyHaveForgotten)
     EXPECT_TRUE(history.allows(value("1000"), 20'000));
 }
 
-TEST(Claims, SayWhatAnOperationFound)
+TEST(ObservedValue, IsWhatAnOperationFound)
 {
     EXPECT_FALSE(observedValueOf(kv::Put{"a", "1"}, {kv::Outcome::Done, {}}));
     EXPECT_EQ(observedValueOf(kv::Get{"a"}, {kv::Outcome::Found, "1"})->text(), "1");

@@ -75,24 +75,24 @@ std::vector<Case> cases()
             {"moduloSoldAsCheap", addAFourthNode}};
 }
 
-class PartitioningMistakes : public testing::TestWithParam<Case>
+class PartitioningInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(PartitioningMistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(PartitioningInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(partitioningProtocol(), GetParam());
 }
 
-TEST_P(PartitioningMistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(PartitioningInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(Partitioning, PartitioningMistakes, testing::ValuesIn(cases()),
+INSTANTIATE_TEST_SUITE_P(Partitioning, PartitioningInjectedBugs, testing::ValuesIn(cases()),
                          Case::name);
 
-TEST(PartitioningMistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(PartitioningMistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(partitioningProtocol(), cases());
 }

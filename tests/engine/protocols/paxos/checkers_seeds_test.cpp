@@ -84,11 +84,11 @@ Comparison compare(Mistake mistake, const std::string& invariant, std::uint64_t 
     return comparison;
 }
 
-class PaxosMistakeSeeds : public testing::TestWithParam<std::size_t>
+class PaxosInjectedBugSeeds : public testing::TestWithParam<std::size_t>
 {
 };
 
-TEST_P(PaxosMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
+TEST_P(PaxosInjectedBugSeeds, InvariantsFindEverythingThatClientsNotice)
 {
     const auto mistake = *describe::enumeratorAt<Mistake>(GetParam());
     const auto comparison = compare(mistake, "", test::scaledSeeds(10));
@@ -96,7 +96,7 @@ TEST_P(PaxosMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    EachMistake, PaxosMistakeSeeds,
+    EachBug, PaxosInjectedBugSeeds,
     testing::Range<std::size_t>(1, describe::shapeOf<Mistake>()->enumerators.size()));
 
 // The invariant sees nodes, not clients. So it also rejects an old answer that is lost, or whose

@@ -182,23 +182,23 @@ std::vector<Case> cases()
             {"countsLostVotes", voteAndLoseTheDisk}};
 }
 
-class PaxosMistakes : public testing::TestWithParam<Case>
+class PaxosInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(PaxosMistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(PaxosInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(paxosProtocol(), GetParam());
 }
 
-TEST_P(PaxosMistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(PaxosInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(Paxos, PaxosMistakes, testing::ValuesIn(cases()), Case::name);
+INSTANTIATE_TEST_SUITE_P(Paxos, PaxosInjectedBugs, testing::ValuesIn(cases()), Case::name);
 
-TEST(PaxosMistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(PaxosMistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(paxosProtocol(), cases());
 }

@@ -87,12 +87,12 @@ test::SeedPlan planWith(Mistake mistake)
     return plan;
 }
 
-class RaftMistakeSeeds : public testing::TestWithParam<std::size_t>
+class RaftInjectedBugSeeds : public testing::TestWithParam<std::size_t>
 {
 };
 
 // An invariant detects every mistake before clients notice it.
-TEST_P(RaftMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
+TEST_P(RaftInjectedBugSeeds, InvariantsFindEverythingThatClientsNotice)
 {
     const auto plan = planWith(*describe::enumeratorAt<Mistake>(GetParam()));
     const auto count = test::scaledSeeds(15);
@@ -104,11 +104,11 @@ TEST_P(RaftMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    Each, RaftMistakeSeeds,
+    Each, RaftInjectedBugSeeds,
     testing::Range<std::size_t>(1, describe::shapeOf<Mistake>()->enumerators.size()));
 
 // Both judges accept a correct answer that comes from an old state.
-TEST(RaftJudges, FreshReadsAgreesWithTheChecker)
+TEST(RaftCheckers, FreshReadsAgreesWithTheChecker)
 {
     const NotingRaft noting;
     auto plan = planWith(Mistake::ReadsFromDeposedLeader);

@@ -305,23 +305,23 @@ std::vector<Case> cases()
             {"countsLostVotes", voteAndLoseTheDisk}};
 }
 
-class Mistakes : public testing::TestWithParam<Case>
+class RaftInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(Mistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(RaftInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(raftProtocol(), GetParam());
 }
 
-TEST_P(Mistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(RaftInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(Raft, Mistakes, testing::ValuesIn(cases()), Case::name);
+INSTANTIATE_TEST_SUITE_P(Raft, RaftInjectedBugs, testing::ValuesIn(cases()), Case::name);
 
-TEST(MistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(MistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(raftProtocol(), cases());
 }

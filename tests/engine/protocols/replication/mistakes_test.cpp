@@ -130,23 +130,24 @@ std::vector<Case> cases()
             {"trustsOldHeartbeats", overtakeAHeartbeat}};
 }
 
-class ReplicationMistakes : public testing::TestWithParam<Case>
+class ReplicationInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(ReplicationMistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(ReplicationInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(replicationProtocol(), GetParam());
 }
 
-TEST_P(ReplicationMistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(ReplicationInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(Replication, ReplicationMistakes, testing::ValuesIn(cases()), Case::name);
+INSTANTIATE_TEST_SUITE_P(Replication, ReplicationInjectedBugs, testing::ValuesIn(cases()),
+                         Case::name);
 
-TEST(ReplicationMistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(ReplicationMistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(replicationProtocol(), cases());
 }

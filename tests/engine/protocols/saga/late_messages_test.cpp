@@ -73,7 +73,7 @@ public:
     Process process{orchestrator};
 };
 
-TEST(ByHand, PersonUndoesOnlyTheParkedStep)
+TEST(ManualSettlement, TheOperatorCompensatesOnlyTheParkedStep)
 {
     Parked parked;
     ASSERT_EQ(parked.state(), SagaState::Parked);
@@ -86,7 +86,7 @@ TEST(ByHand, PersonUndoesOnlyTheParkedStep)
         << "after a crash it is as before";
 }
 
-TEST(ByHand, ARetryOfTheOperatorDoesNotSettleTheNextStep)
+TEST(ManualSettlement, ARetryOfTheOperatorDoesNotSettleTheNextStep)
 {
     Parked parked;
     const auto id = parked.process.ask(Settle{1}, 2);
@@ -105,7 +105,7 @@ TEST(ByHand, ARetryOfTheOperatorDoesNotSettleTheNextStep)
 }
 
 // Otherwise the person would undo the step a second time.
-TEST(ByHand, LateAnswerEndsTheAlarm)
+TEST(ManualSettlement, ALateResponseEndsTheAlarm)
 {
     Parked parked;
     ASSERT_NE(parked.process.machine().alarm(), "");

@@ -204,23 +204,23 @@ std::vector<Case> cases()
             {"readsPastLocks", readWhatIsLocked}};
 }
 
-class SagaMistakes : public testing::TestWithParam<Case>
+class SagaInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(SagaMistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(SagaInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(sagaProtocol(), GetParam());
 }
 
-TEST_P(SagaMistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(SagaInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(Saga, SagaMistakes, testing::ValuesIn(cases()), Case::name);
+INSTANTIATE_TEST_SUITE_P(Saga, SagaInjectedBugs, testing::ValuesIn(cases()), Case::name);
 
-TEST(SagaMistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(SagaMistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(sagaProtocol(), cases());
 }

@@ -19,11 +19,11 @@ std::optional<std::string> whatClientsMiss(const test::History& history)
     return problem;
 }
 
-class TwoPhaseCommitMistakeSeeds : public testing::TestWithParam<std::size_t>
+class TwoPhaseCommitInjectedBugSeeds : public testing::TestWithParam<std::size_t>
 {
 };
 
-TEST_P(TwoPhaseCommitMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
+TEST_P(TwoPhaseCommitInjectedBugSeeds, InvariantsFindEverythingThatClientsNotice)
 {
     const test::NotingProtocol<TwoPhaseCommit> noting;
     Parameters parameters;
@@ -55,7 +55,7 @@ TEST_P(TwoPhaseCommitMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    EachMistake, TwoPhaseCommitMistakeSeeds,
+    EachBug, TwoPhaseCommitInjectedBugSeeds,
     testing::Range<std::size_t>(0, describe::shapeOf<Mistake>()->enumerators.size()));
 
 } // namespace

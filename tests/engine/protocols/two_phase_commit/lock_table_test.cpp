@@ -37,7 +37,7 @@ private:
     LockTable m_locks;
 };
 
-TEST(Locks, SharedLocksAreCompatibleExclusiveOnesAreNot)
+TEST(LockTable, SharedLocksAreCompatibleExclusiveOnesAreNot)
 {
     Table table(Deadlocks::Timeout);
     EXPECT_EQ(table.shared(1), LockResult::Granted);
@@ -51,7 +51,7 @@ TEST(Locks, SharedLocksAreCompatibleExclusiveOnesAreNot)
     EXPECT_THAT(table.release(3), ElementsAre(4));
 }
 
-TEST(Locks, RepeatedLockRequestChangesNothing)
+TEST(LockTable, RepeatedLockRequestChangesNothing)
 {
     Table table(Deadlocks::Timeout);
     EXPECT_EQ(table.exclusive(1), LockResult::Granted);
@@ -62,7 +62,7 @@ TEST(Locks, RepeatedLockRequestChangesNothing)
     EXPECT_EQ(table.list().size(), 2U);
 }
 
-TEST(Locks, SharedRequestDoesNotOvertakeWaiters)
+TEST(LockTable, SharedRequestDoesNotOvertakeWaiters)
 {
     Table table(Deadlocks::Timeout);
     EXPECT_EQ(table.shared(1), LockResult::Granted);
@@ -73,7 +73,7 @@ TEST(Locks, SharedRequestDoesNotOvertakeWaiters)
     EXPECT_THAT(table.release(2), ElementsAre(3));
 }
 
-TEST(Locks, UpgradeGoesBeforeWaiters)
+TEST(LockTable, UpgradeGoesBeforeWaiters)
 {
     Table table(Deadlocks::Timeout);
     EXPECT_EQ(table.shared(1), LockResult::Granted);
@@ -89,7 +89,7 @@ TEST(Locks, UpgradeGoesBeforeWaiters)
 }
 
 // Rosenkrantz, Stearns, Lewis 1978, WAIT-DIE: the older one waits, the younger one dies.
-TEST(Locks, OnlyOlderTransactionsWait)
+TEST(LockTable, OnlyOlderTransactionsWait)
 {
     Table table(Deadlocks::WaitDie);
     EXPECT_EQ(table.exclusive(5), LockResult::Granted);
@@ -98,7 +98,7 @@ TEST(Locks, OnlyOlderTransactionsWait)
     EXPECT_EQ(table.list().size(), 2U) << "who dies leaves nothing";
 }
 
-TEST(Locks, WaitDieConsidersAllConflictingLocks)
+TEST(LockTable, WaitDieConsidersAllConflictingLocks)
 {
     Table table(Deadlocks::WaitDie);
     EXPECT_EQ(table.shared(2), LockResult::Granted);
@@ -110,7 +110,7 @@ TEST(Locks, WaitDieConsidersAllConflictingLocks)
 }
 
 // Transactions only wait for younger ones, also among those that wait.
-TEST(Locks, YoungestWaiterGoesFirst)
+TEST(LockTable, YoungestWaiterGoesFirst)
 {
     Table table(Deadlocks::WaitDie);
     table.exclusive(9);
@@ -122,7 +122,7 @@ TEST(Locks, YoungestWaiterGoesFirst)
     EXPECT_THAT(table.release(5), ElementsAre(3));
 }
 
-TEST(Locks, ReleaseGrantsAllCompatibleRequests)
+TEST(LockTable, ReleaseGrantsAllCompatibleRequests)
 {
     Table table(Deadlocks::WaitDie);
     table.exclusive(9);

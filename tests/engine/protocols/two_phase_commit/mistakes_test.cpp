@@ -67,24 +67,24 @@ std::vector<Case> cases()
             {"releasesAtPrepare", addTwice}};
 }
 
-class TwoPhaseCommitMistakes : public testing::TestWithParam<Case>
+class TwoPhaseCommitInjectedBugs : public testing::TestWithParam<Case>
 {
 };
 
-TEST_P(TwoPhaseCommitMistakes, TheNamedInvariantCatchesEachMistake)
+TEST_P(TwoPhaseCommitInjectedBugs, TheNamedInvariantCatchesEachBug)
 {
     test::expectCaught(theProtocol(), GetParam());
 }
 
-TEST_P(TwoPhaseCommitMistakes, CorrectProtocolPassesTheSameRun)
+TEST_P(TwoPhaseCommitInjectedBugs, CorrectProtocolPassesTheSameRun)
 {
     EXPECT_EQ(GetParam().run(Mistake::None), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(TwoPhaseCommit, TwoPhaseCommitMistakes, testing::ValuesIn(cases()),
+INSTANTIATE_TEST_SUITE_P(TwoPhaseCommit, TwoPhaseCommitInjectedBugs, testing::ValuesIn(cases()),
                          Case::name);
 
-TEST(TwoPhaseCommitMistakeCards, EveryMistakeNamesAnExistingInvariant)
+TEST(TwoPhaseCommitMistakeCards, EveryInjectedBugNamesAnExistingInvariant)
 {
     test::expectEveryMistakeShown(theProtocol(), cases());
 }

@@ -21,7 +21,7 @@ constexpr auto facets(describe::Tag<QuorumReplica>)
     return std::array{describe::FieldFacet{"versions", describe::Facet::Level}};
 }
 
-TEST(CardWords, ShowTheConcurrentValuesOfAFewKeys)
+TEST(CardLabels, ShowTheConcurrentValuesOfAFewKeys)
 {
     QuorumReplica replica;
     replica.versions["x"] = {kv::Put{"x", "1"}, kv::Put{"x", "2"}};

@@ -10,7 +10,7 @@ HitTarget node(std::uint32_t number)
     return {HitTarget::Kind::Node, {}, NodeId(number)};
 }
 
-TEST(Hit, TheTopmostAreaThatContainsThePoint)
+TEST(Hit, FindsTheTopmostAreaThatContainsThePoint)
 {
     Drawing drawing;
     drawing.add(RectItem{{0, 0, 100, 100}}, node(1));
@@ -62,7 +62,7 @@ TEST(Hit, IgnoresDecoration)
     EXPECT_EQ(drawing.hitTest({12, 18}).node, NodeId(1));
 }
 
-TEST(Inks, NeighbouringEpochsDiffer)
+TEST(TermColors, DifferBetweenConsecutiveTerms)
 {
     for (std::uint64_t epoch = 0; epoch < 9; ++epoch) {
         EXPECT_NE(termColor(epoch), termColor(epoch + 1));

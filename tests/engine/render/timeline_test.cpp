@@ -109,7 +109,7 @@ TEST(Timeline, EachMessageInViewIsOneArrowFromLaneToLane)
     }
 }
 
-TEST(Timeline, AnArrowsEndsStandAtItsInstants)
+TEST(Timeline, AnArrowsEndsAreAtItsInstants)
 {
     const Story run(3000);
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
@@ -364,7 +364,7 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
     }
 }
 
-TEST(Cone, PastContainsAllCauses)
+TEST(CausalCone, PastContainsAllCauses)
 {
     const Story run(3000);
     const auto reply = requestOf(run, 11).end;
@@ -436,7 +436,7 @@ TEST(Timeline, DensityCountsEveryEventOfALane)
     }
 }
 
-TEST(Timeline, LabelsDoNotLieOnEachOther)
+TEST(Timeline, LabelsDoNotOverlap)
 {
     const auto& run = million();
     for (const auto to : {Instant(300ms), Instant(2s), Instant(20s), run.end()}) {
@@ -479,7 +479,7 @@ TEST(Timeline, FiftyLanesFitOrScroll)
     EXPECT_TRUE(last);
 }
 
-TEST(Scale, ZoomingKeepsTheInstantUnderThePointer)
+TEST(TimeScale, ZoomingKeepsTheInstantUnderThePointer)
 {
     TimeScale scale;
     for (const double factor : {0.5, 2.0, 0.01, 30.0}) {
@@ -502,7 +502,7 @@ TEST(Timeline, EmptyTraceShowsOnlyTheRuler)
     EXPECT_EQ(count<LineItem>(drawing, HitTarget::Kind::Message), 0U);
 }
 
-TEST(Cone, IsWhatCausalitySays)
+TEST(CausalCone, AgreesWithTheCausalityOfTheTrace)
 {
     const Story run(4000);
     trace::Causality causality(run.trace);
@@ -585,7 +585,7 @@ TEST(TimelineIndex, GrowsWithTheTrace)
     }
 }
 
-TEST(TimelineIndex, KnowsWhatIsUnderWay)
+TEST(TimelineIndex, KnowsWhatIsInFlight)
 {
     const Story run(3000);
     for (const std::uint64_t at : {2U, 600U, 601U, 1500U, 2999U}) {

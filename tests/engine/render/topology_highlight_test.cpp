@@ -79,7 +79,7 @@ double contrast(Rgb text, Rgb ground, double opacity)
     return (std::max(one, other) + 0.05) / (std::min(one, other) + 0.05);
 }
 
-TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
+TEST(TopologyHighlight, AHighlightedNodeGlowsAndTheOthersStayReadable)
 {
     auto options = shown();
     options.highlight.nodes = {NodeId(3)};
@@ -100,14 +100,14 @@ TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
     }
 }
 
-TEST(TopologyLight, WithoutFocusNothingIsDimmed)
+TEST(TopologyHighlight, WithoutFocusNothingIsDimmed)
 {
     for (const auto& text : textsOf(drawn(shown()), NodeId(5))) {
         EXPECT_EQ(text.opacity, 1) << text.text;
     }
 }
 
-TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
+TEST(TopologyHighlight, AHighlightedMessageIsBrightAndHighlightsItsLink)
 {
     auto options = shown();
     options.highlight.messages = {EventId(3)};
@@ -133,7 +133,7 @@ TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
     EXPECT_TRUE(link);
 }
 
-TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
+TEST(TopologyHighlight, AHighlightedMessageStaysWhenItHasArrivedOrIsLost)
 {
     using trace::Kind;
     sample::Author author(5);
@@ -158,7 +158,7 @@ TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
     EXPECT_EQ(message, (std::vector<std::string>{"Ask 3", "× Ask 3"}));
 }
 
-TEST(TopologyLight, ALinkLightsInEitherDirection)
+TEST(TopologyHighlight, ALinkIsHighlightedInEitherDirection)
 {
     auto options = shown();
     options.highlight.links = {{NodeId(5), NodeId(3)}};
@@ -172,7 +172,7 @@ TEST(TopologyLight, ALinkLightsInEitherDirection)
     EXPECT_TRUE(highlighted);
 }
 
-TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)
+TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotRevealIt)
 {
     auto options = shown();
     options.coveredFields = {"role"};

@@ -42,7 +42,7 @@ std::vector<std::string> failuresWith(const std::string& first, const std::strin
     return all;
 }
 
-TEST(Judging, StoredNumbersAreComparedAsNumbers)
+TEST(Checking, StoredNumbersAreComparedAsNumbers)
 {
     EXPECT_THAT(failuresWith("", "expect n1.store.x < 9 and sum(store.x) == 15"), IsEmpty());
     EXPECT_THAT(failuresWith("expect never n1.store.x < 9", ""),
@@ -52,7 +52,7 @@ TEST(Judging, StoredNumbersAreComparedAsNumbers)
     EXPECT_THAT(failuresWith("expect eventually min(store.x) + 1 == 6 within 3s", ""), IsEmpty());
 }
 
-TEST(Judging, ALineThatCannotBeJudgedFailsAndNamesTheValue)
+TEST(Checking, ALineThatCannotBeEvaluatedFailsAndNamesTheValue)
 {
     const std::string why = ": expected a number for '<', found \"hello\" in n";
     for (const auto* line :
@@ -73,7 +73,7 @@ TEST(Judging, ALineThatCannotBeJudgedFailsAndNamesTheValue)
                 ElementsAre(HasSubstr("found \"hello\" in msg.value of event ")));
 }
 
-TEST(Judging, AfterAnUntilThatCannotBeJudgedNothingIsDone)
+TEST(Checking, NothingRunsAfterAnUntilThatCannotBeEvaluated)
 {
     const auto done = performed(storePlan("", "until all(store.word < 9)"));
     EXPECT_EQ(done.run->lines().back().status,
@@ -82,7 +82,7 @@ TEST(Judging, AfterAnUntilThatCannotBeJudgedNothingIsDone)
     EXPECT_EQ(went.run->lines().back().status, scenario::interpreter::LineState::Status::Done);
 }
 
-TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)
+TEST(Checking, ABreakpointThatCannotBeEvaluatedStopsTheRunAndSaysWhy)
 {
     const auto plan = storePlan("", "run 1s");
     for (const auto* question :
@@ -98,7 +98,7 @@ TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)
     }
 }
 
-TEST(Judging, ASweepDoesNotFillInWhatCannotBeJudged)
+TEST(Checking, ASweepDoesNotFillInWhatCannotBeEvaluated)
 {
     const auto plan = storePlan("", "");
     SweepRequest request;
@@ -114,7 +114,7 @@ TEST(Judging, ASweepDoesNotFillInWhatCannotBeJudged)
 /// The token had gone round twice before the crash.
 const std::string pastStates = "kind == crash preceded by (n1.round >= 4 and n1.round < 7)";
 
-TEST(Judging, WhatTheStatesWereIsKnownToCopiesAndToLaterLines)
+TEST(Checking, CopiesAndLaterLinesKnowEarlierStates)
 {
     const auto text = [](const std::string& when) {
         return "cluster ring seed=7\nuntil n1.round >= " + when
@@ -136,7 +136,7 @@ TEST(Judging, WhatTheStatesWereIsKnownToCopiesAndToLaterLines)
     }
 }
 
-TEST(Judging, ABreakpointKnowsWhatTheStatesWereBeforeItWasSet)
+TEST(Checking, ABreakpointKnowsTheStatesFromBeforeItWasSet)
 {
     Watched watched("cluster ring seed=7\n");
     ASSERT_TRUE(watched.session->runUntil("n1.round >= 20"));

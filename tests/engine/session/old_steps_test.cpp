@@ -215,7 +215,7 @@ TEST(OldRecording, IsRepeatedWithTheStepsOfItsRelease)
               trace::traceHash(*stored));
 }
 
-TEST(AnswersWithoutEffect, NameAReplyAndACheck)
+TEST(RepliesWithoutEffect, NameAReplyAndAnInvariant)
 {
     for (const auto* protocol : node::catalog()) {
         const auto& card = protocol->card();
@@ -235,7 +235,7 @@ TEST(AnswersWithoutEffect, NameAReplyAndACheck)
     }
 }
 
-TEST(MendedRun, AnAbortedTransferMovesNoMoney)
+TEST(FixedProtocolBugs, AnAbortedTransferMovesNoMoney)
 {
     const std::string afterANoVote = R"(
 cluster two_phase_commit data="p1: a=5; p2: b=100" participants=2 clients=2 latency=1ms
@@ -274,7 +274,7 @@ expect p1.store.a == 100
     }
 }
 
-TEST(MendedRun, ASlowCoordinatorForgetsTheCopyOnAReplacedDisk)
+TEST(FixedProtocolBugs, ASlowCoordinatorForgetsTheCopyOnAReplacedDisk)
 {
     const std::string text = R"(
 cluster replication strategy=quorum nodes=7 latency=2ms clients=2 antiEntropy=100ms clientTimeout=5s
@@ -295,7 +295,7 @@ run 100ms
     EXPECT_THAT(failuresInRelease(text, "0.5"), testing::SizeIs(1));
 }
 
-TEST(MendedRun, ATimeoutOnAFastClockIsAReasonToAbort)
+TEST(FixedProtocolBugs, ATimeoutOnAFastClockIsAReasonToAbort)
 {
     EXPECT_THAT(failuresInRelease(R"(
 cluster two_phase_commit seed=4 clients=30

@@ -7,7 +7,7 @@ namespace lightcone::session {
 namespace {
 
 // The window waits for a task's judge when it closes or changes its language.
-TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
+TEST(TaskChecker, ReadsNoMoreStatesOnceItIsCancelled)
 {
     const auto plan =
         preparePlan(scenario::parser::parseScenario("cluster raft nodes=3\nrun 2s\n").value());

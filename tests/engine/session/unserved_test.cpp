@@ -28,7 +28,7 @@ std::vector<std::string> unserved(const std::string& lines)
 
 using Texts = std::vector<std::string>;
 
-TEST(Unserved, NamesEachRequestThatWasRefusedAndWhy)
+TEST(UnservedRequests, IncludeEachRefusedRequestWithItsReason)
 {
     EXPECT_EQ(unserved("\nrequest add 1\nrequest add -1\nrequest add 2 from c2\nuntil replied\n"
                        "request add -2 from c2 to n1\nuntil replied"),
@@ -39,7 +39,7 @@ TEST(Unserved, NamesEachRequestThatWasRefusedAndWhy)
     EXPECT_EQ(unserved("\nrequest look\nrequest add 5\nuntil replied\nload stop"), Texts{});
 }
 
-TEST(Unserved, NamesThoseThatNobodyAnswered)
+TEST(UnservedRequests, IncludeRequestsThatTimedOut)
 {
     const std::string nobody = "\nrun 1ms\ncrash n1\ncrash n2\ncrash n3\n";
     EXPECT_EQ(
@@ -54,7 +54,7 @@ TEST(Unserved, NamesThoseThatNobodyAnswered)
               Texts{"2: request add 1: no node had responded when the run ended"});
 }
 
-TEST(Unserved, CountsALoadsOperationsThatFaredAlike)
+TEST(UnservedRequests, GroupALoadsOperationsByOutcome)
 {
     const std::string load =
         "\nload clients=2 rate=100/s duration=100ms mix=\"{add -3}:1\" seed=1\n";
@@ -70,7 +70,7 @@ TEST(Unserved, CountsALoadsOperationsThatFaredAlike)
     EXPECT_TRUE(silent[0].ends_with(": no node had responded when the run ended ×2")) << silent[0];
 }
 
-TEST(Unserved, KnowsWhatWasAskedByHand)
+TEST(UnservedRequests, IncludeManualRequests)
 {
     const auto plain = performed(ringPlan("cluster ring seed=5\nrun 200ms"));
     std::uint64_t at = 40;

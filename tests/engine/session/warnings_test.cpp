@@ -59,7 +59,7 @@ std::vector<std::string> remarksOn(const std::string& text)
 /// Two lines, after which a leader stands.
 const std::string elected = "cluster raft nodes=3 seed=4\nuntil count(role == leader) == 1\n";
 
-TEST(Remarks, NameALineThatRanLaterThanItsTime)
+TEST(RunWarnings, NameALineThatRanLaterThanItsTime)
 {
     EXPECT_THAT(remarksOn("cluster raft\nrun 30ms\nat 10ms crash n2\nat 20ms run 5ms\n"
                           "at 35ms crash n1\nat 35ms restart n1\nat +1ms say \"in time\""),
@@ -67,7 +67,7 @@ TEST(Remarks, NameALineThatRanLaterThanItsTime)
                             "4: 'run 5ms' ran late: it was scheduled for 20 ms, but ran at 30 ms"));
 }
 
-TEST(Remarks, AreNoEvents)
+TEST(RunWarnings, AreNotEvents)
 {
     const auto late = draftedRun("cluster raft\nrun 30ms\nat 10ms crash n2\nrun 1s");
     const auto plain = draftedRun("cluster raft\nrun 30ms\ncrash n2\nrun 1s");
@@ -75,7 +75,7 @@ TEST(Remarks, AreNoEvents)
     EXPECT_EQ((*late.trace)[late.run->warnings().at(0).at].kind, trace::Kind::Act);
 }
 
-TEST(Remarks, NameRulesThatMetNoMessage)
+TEST(RunWarnings, NameRulesThatMatchedNoMessage)
 {
     EXPECT_THAT(
         remarksOn(elected
@@ -87,7 +87,7 @@ TEST(Remarks, NameRulesThatMetNoMessage)
     EXPECT_THAT(remarksOn(elected + "rule delay 1ms any\nrun 100ms\nunrule"), IsEmpty());
 }
 
-TEST(Remarks, WaitWithAnIdleRuleUntilItIsRemovedOrTheScenarioIsOver)
+TEST(RunWarnings, WaitWithAnIdleRuleUntilItIsRemovedOrTheScenarioIsOver)
 {
     TracedSimulation simulation(
         draftedPlan(elected + "rule drop Vote\nrule drop RequestVote\nrun 1s\nunrule 1\nrun 1s")
@@ -103,7 +103,7 @@ TEST(Remarks, WaitWithAnIdleRuleUntilItIsRemovedOrTheScenarioIsOver)
     EXPECT_THAT(counts, ElementsAre(0, 1, 2));
 }
 
-TEST(Remarks, NameMarksThatBecamePartOfAWord)
+TEST(RunWarnings, NamePunctuationThatBecamePartOfAWord)
 {
     const auto marked = [](const std::string& line) { return remarksOn("cluster raft\n" + line); };
     EXPECT_THAT(marked("request put size, 7"),
@@ -120,7 +120,7 @@ TEST(Remarks, NameMarksThatBecamePartOfAWord)
                 ElementsAre(StartsWith("1: the single quote")));
 }
 
-TEST(Remarks, AreCountedBeyondTheFirstHundred)
+TEST(RunWarnings, AreCountedBeyondTheFirstHundred)
 {
     std::string text = "cluster raft\nrun 5ms\n";
     for (int i = 0; i < 130; ++i) {
@@ -131,7 +131,7 @@ TEST(Remarks, AreCountedBeyondTheFirstHundred)
     EXPECT_EQ(remarks.back(), "0: further remarks omitted: 30");
 }
 
-TEST(Remarks, NameTheKeysThatWentWithALostNode)
+TEST(RunWarnings, NameTheKeysThatWereLostWithANode)
 {
     const std::string cluster =
         "cluster partitioning strategy=range nodes=2 spares=0 bounds=k lease=250ms\nrun 200ms\n"
@@ -144,7 +144,7 @@ TEST(Remarks, NameTheKeysThatWentWithALostNode)
     EXPECT_THAT(remarksOn(cluster + "request drain s2\nuntil replied\nrun 1s"), IsEmpty());
 }
 
-TEST(Remarks, NameAFailoverThatLosesAnAcknowledgedWrite)
+TEST(RunWarnings, NameAFailoverThatLosesAnAcknowledgedWrite)
 {
     const auto failover = [](const std::string& rule) {
         return remarksOn("cluster replication acknowledge=async nodes=3\n"
@@ -156,7 +156,7 @@ TEST(Remarks, NameAFailoverThatLosesAnAcknowledgedWrite)
     EXPECT_THAT(failover(""), IsEmpty());
 }
 
-TEST(Remarks, CountAWriteAsLostOnlyIfItsClientWasTold)
+TEST(RunWarnings, CountAWriteAsLostOnlyIfItWasAcknowledged)
 {
     const auto failover = [](const std::string& settings, const std::string& lines) {
         return remarksOn("cluster replication acknowledge=async clients=2 latency=2ms " + settings
@@ -180,7 +180,7 @@ std::vector<trace::WriteLoss> lossesIn(const trace::Trace& trace)
     return trace.losses().upTo(EventId(trace.size()));
 }
 
-TEST(Remarks, OfLostWritesStandBesideTheEventsAndInTheFile)
+TEST(RunWarnings, AboutLostWritesAppearBesideTheEventsAndInTheFile)
 {
     const auto made = draftedRun(replacedPrimary);
     EXPECT_EQ(trace::traceHash(*made.trace), 0xe0b639ae38e683f0U) << "as in release 0.4";
@@ -204,7 +204,7 @@ TEST(Remarks, OfLostWritesStandBesideTheEventsAndInTheFile)
     EXPECT_TRUE(lossesIn(*openRecording(path).value().trace) == losses);
 }
 
-TEST(Remarks, OfLostWritesBelongToTheirBranch)
+TEST(RunWarnings, AboutLostWritesBelongToTheirBranch)
 {
     const auto finish = [](TracedSimulation& simulation) {
         while (!simulation.run().isOver() && simulation.advance()) { }
@@ -232,7 +232,7 @@ TEST(Remarks, OfLostWritesBelongToTheirBranch)
     EXPECT_TRUE(lossesIn(*parent.view().trace) == losses);
 }
 
-TEST(Remarks, NameADiskThatForgetsInACrash)
+TEST(RunWarnings, NameADiskThatForgetsInACrash)
 {
     const auto crashed = [](const std::string& lines) {
         return remarksOn("cluster raft nodes=1\nuntil n1.role == leader\nrun 50ms\n"

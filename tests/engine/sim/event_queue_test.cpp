@@ -12,7 +12,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(Agenda, ordersByInstantThenInsertion)
+TEST(EventQueue, OrdersByInstantThenInsertion)
 {
     EventQueue agenda;
     std::multiset<std::tuple<Instant, std::uint64_t>> expected;
@@ -33,7 +33,7 @@ TEST(Agenda, ordersByInstantThenInsertion)
 }
 
 /// Alarms that are moved, cancelled and set again, compared with a simple model.
-TEST(Agenda, movedAlarmsFireInTheRightOrder)
+TEST(EventQueue, MovedAlarmsFireInTheRightOrder)
 {
     constexpr std::uint32_t count = 7;
     EventQueue agenda;

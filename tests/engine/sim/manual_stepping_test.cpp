@@ -12,7 +12,7 @@ EventId firstMessage(RingRun& run)
     return run.untilNext(Kind::Send, n1);
 }
 
-TEST(ByHand, listsPossibleEvents)
+TEST(ManualStepping, ListsPossibleEvents)
 {
     RingRun run;
     EXPECT_EQ(run.world.pendingEvents().size(), 3U);
@@ -32,7 +32,7 @@ TEST(ByHand, listsPossibleEvents)
     EXPECT_TRUE(run.world.pendingEvents().back().waits);
 }
 
-TEST(ByHand, deliversNowOrWhenItIsDue)
+TEST(ManualStepping, DeliversAMessageNowOrWhenItIsDue)
 {
     RingRun run;
     const auto message = firstMessage(run);
@@ -46,7 +46,7 @@ TEST(ByHand, deliversNowOrWhenItIsDue)
     EXPECT_EQ(other.instant(), at(3ms));
 }
 
-TEST(ByHand, whatCannotBeDoneIsNoStep)
+TEST(ManualStepping, ARejectedActionIsNotAStep)
 {
     RingRun run;
     run.act(DeliverMessage{firstMessage(run)});
@@ -57,7 +57,7 @@ TEST(ByHand, whatCannotBeDoneIsNoStep)
     EXPECT_FALSE(run.world.observation().has_value()) << "the step before is not made again";
 }
 
-TEST(ByHand, skippedEventsComeLate)
+TEST(ManualStepping, SkippedEventsComeLate)
 {
     RingRun run;
     const auto message = firstMessage(run);
@@ -71,7 +71,7 @@ TEST(ByHand, skippedEventsComeLate)
     EXPECT_EQ(run.trace[deliver].at, at(42ms));
 }
 
-TEST(ByHand, dropsDuplicatesAndDelays)
+TEST(ManualStepping, DropsDuplicatesAndDelaysMessages)
 {
     RingRun run;
     const auto message = firstMessage(run);
@@ -88,7 +88,7 @@ TEST(ByHand, dropsDuplicatesAndDelays)
     EXPECT_EQ(run.trace[deliver].at, at(8ms));
 }
 
-TEST(ByHand, manualDeliveryOverridesLossAndRules)
+TEST(ManualStepping, ManualDeliveryOverridesLossAndRules)
 {
     Settings settings = plainSettings();
     settings.loss = 1;
@@ -102,7 +102,7 @@ TEST(ByHand, manualDeliveryOverridesLossAndRules)
     EXPECT_EQ(run.all(Kind::Deliver).size(), 2U);
 }
 
-TEST(ByHand, finishesADiskAndWakesAClient)
+TEST(ManualStepping, FinishesADiskWriteAndWakesAClient)
 {
     RingRun run;
     run.untilNext(Kind::Write, n2);

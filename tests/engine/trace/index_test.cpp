@@ -20,7 +20,7 @@ std::vector<EventId> eventsOf(const Trace& trace, NodeId node)
     return found;
 }
 
-TEST(Index, KnowsTheEventsOfEachNodeInOrder)
+TEST(EventIndex, KnowsTheEventsOfEachNodeInOrder)
 {
     const auto trace = synthetic::makeTrace({.seed = 3}, 9000);
     EventIndex index(trace);
@@ -49,7 +49,7 @@ TEST(Index, KnowsTheEventsOfEachNodeInOrder)
     EXPECT_EQ(index.nextOf(NodeId(77), EventId(1)), EventId{});
 }
 
-TEST(Index, ManyPositionsEqualSingleOnes)
+TEST(EventIndex, ABatchOfPositionsEqualsSingleLookups)
 {
     const auto trace = synthetic::makeTrace({.seed = 4}, 9000);
     EventIndex index(trace);
@@ -71,7 +71,7 @@ TEST(Index, ManyPositionsEqualSingleOnes)
               std::vector<std::uint64_t>{0});
 }
 
-TEST(Index, KnowsEffectsAndBothEndsOfMessages)
+TEST(EventIndex, KnowsEffectsAndBothEndsOfMessages)
 {
     const auto trace = synthetic::makeTrace({.seed = 5, .loss = 0.2, .duplicates = 0.2}, 6000);
     EventIndex index(trace);
@@ -107,7 +107,7 @@ TEST(Index, KnowsEffectsAndBothEndsOfMessages)
     EXPECT_TRUE(index.effectsOf(EventId(trace->size() + 1)).empty());
 }
 
-TEST(Index, AnswersWhileTheTraceGrows)
+TEST(EventIndex, AnswersWhileTheTraceGrows)
 {
     synthetic::Run run({.seed = 2});
     EventIndex index(run.trace);

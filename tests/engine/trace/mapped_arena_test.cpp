@@ -33,7 +33,7 @@ void copyTo(Trace& copy, const Trace& from)
     }
 }
 
-TEST(Vault, KeepsPayloadsUnchanged)
+TEST(MappedArena, KeepsPayloadsUnchanged)
 {
     const auto arena = arenaOf();
     const auto made = textOf("n1 leads");
@@ -52,7 +52,7 @@ TEST(Vault, KeepsPayloadsUnchanged)
     arena->close();
 }
 
-TEST(Vault, APayloadOutlivesIt)
+TEST(MappedArena, APayloadOutlivesTheArena)
 {
     auto arena = arenaOf();
     auto kept = arena->storePayload(textOf("still here"));
@@ -65,7 +65,7 @@ TEST(Vault, APayloadOutlivesIt)
     EXPECT_TRUE(watch.expired());
 }
 
-TEST(Vault, LargePayloadHasItsOwnSegment)
+TEST(MappedArena, LargePayloadHasItsOwnSegment)
 {
     const auto arena = arenaOf(4096);
     const std::string large(100'000, 'x');
@@ -77,7 +77,7 @@ TEST(Vault, LargePayloadHasItsOwnSegment)
     arena->close();
 }
 
-TEST(Vault, ATraceInItIsTheSame)
+TEST(MappedArena, ATraceInTheArenaEqualsATraceOnTheHeap)
 {
     const auto made = synthetic::makeTrace({}, 5 * Trace::chunkSize + 100);
     const auto arena = arenaOf();
@@ -93,7 +93,7 @@ TEST(Vault, ATraceInItIsTheSame)
         << "a branch outlives what it shares";
 }
 
-TEST(Vault, UsesMemoryWithoutAFile)
+TEST(MappedArena, UsesMemoryWithoutAFile)
 {
     const auto arena = MappedArena::open("/no/such/folder", small);
     const auto made = synthetic::makeTrace({}, 2 * Trace::chunkSize);
@@ -103,7 +103,7 @@ TEST(Vault, UsesMemoryWithoutAFile)
     EXPECT_EQ(traceHash(copy), traceHash(*made));
 }
 
-TEST(Vault, NoFileStaysInItsFolder)
+TEST(MappedArena, NoFileStaysInItsFolder)
 {
     const auto folder = std::filesystem::path(testing::TempDir()) / "vault";
     std::filesystem::create_directories(folder);
@@ -137,7 +137,7 @@ constexpr bool keepsWhatWasFreed = false;
 #endif
 
 // A long run in short time: old data does not stay in memory, but can still be read.
-TEST(Vault, MemoryDoesNotGrowWithTheRun)
+TEST(MappedArena, MemoryDoesNotGrowWithTheRun)
 {
     constexpr std::uint64_t events = 100 * Trace::chunkSize;
     const auto before = memoryInUse();

@@ -20,7 +20,7 @@ using testing::Not;
 constexpr auto crashing =
     "cluster raft nodes=3 seed=7\nrun 1s\ncrash n2\nrun 1s\nrestart n2\nrun 1s\n";
 
-TEST(Story, ALessonStopsAtItsTextsAndEndsWithWhatItOffers)
+TEST(Storyboard, ALessonStopsAtItsTextsAndEndsWithWhatItOffers)
 {
     const auto story = storyboardOf(quiz()).value();
     EXPECT_THAT(textsOf(story),
@@ -34,7 +34,7 @@ TEST(Story, ALessonStopsAtItsTextsAndEndsWithWhatItOffers)
                       HasSubstr("isolate leader\nrun 1s"), HasSubstr("“Servers”: Three · Five")));
 }
 
-TEST(Story, AStretchOfALessonHasOnlyItsOwnTexts)
+TEST(Storyboard, AnIntervalOfALessonHasOnlyItsOwnTexts)
 {
     auto source = quiz();
     const auto whole = storyboardOf(source).value();
@@ -45,7 +45,7 @@ TEST(Story, AStretchOfALessonHasOnlyItsOwnTexts)
     EXPECT_TRUE(part.learned.empty());
 }
 
-TEST(Story, ATraceAloneGivesTheQuestionsAndWhatIsNotToldYet)
+TEST(Storyboard, ATraceAloneGivesTheQuestionsAndTheTextsNotYetShown)
 {
     auto source = quiz();
     const auto whole = storyboardOf(source).value();
@@ -57,7 +57,7 @@ TEST(Story, ATraceAloneGivesTheQuestionsAndWhatIsNotToldYet)
     EXPECT_EQ(textsOf(storyboardOf(source).value()), textsOf(whole));
 }
 
-TEST(Story, ATraceThatLeftItsLessonTellsWhatItHas)
+TEST(Storyboard, ATraceThatLeftItsLessonShowsTheTextsThatItHas)
 {
     const auto other = runOf("cluster raft nodes=3 seed=8\nrun 1s\nsay \"Its own text.\"\n");
     auto about = other.recording.trace->about();
@@ -67,7 +67,7 @@ TEST(Story, ATraceThatLeftItsLessonTellsWhatItHas)
                 AllOf(Contains("Its own text."), Not(Contains("The value is stored."))));
 }
 
-TEST(Story, ARunStopsAtItsFaultsAndSaysItsNotes)
+TEST(Storyboard, ARunStopsAtItsFaultsAndShowsItsNotes)
 {
     auto source = runOf(crashing);
     const auto story = storyboardOf(source).value();
@@ -82,7 +82,7 @@ TEST(Story, ARunStopsAtItsFaultsAndSaysItsNotes)
     EXPECT_GE(part.steps.front().at, source.first);
 }
 
-TEST(Story, ARunWithHundredsOfFaultsHasFewSteps)
+TEST(Storyboard, ARunWithHundredsOfFaultsHasFewSteps)
 {
     std::string text = "cluster raft nodes=3 seed=7\n";
     for (int i = 0; i < 200; ++i) {
@@ -103,7 +103,7 @@ TEST(Page, SaysWhatIsWrong)
     EXPECT_THAT(page(source, {}).error().text(), HasSubstr("web/player.js"));
 }
 
-TEST(Page, PeoplesTextIsNoMarkup)
+TEST(Page, UserTextIsNotTreatedAsMarkup)
 {
     const auto text = modules::loaded<Module>().page(quiz(), {}).value();
     for (const auto* markup : {"<script>", "<img", "<b>", "<i>", "<!--", "<u>"}) {
@@ -113,7 +113,7 @@ TEST(Page, PeoplesTextIsNoMarkup)
     EXPECT_EQ(hrefOf("../a b/javascript:#.html"), "../a%20b/javascript%3A%23.html");
 }
 
-TEST(Page, AllItsOwnWordsAreTranslated)
+TEST(Page, AllItsOwnLabelsAreTranslated)
 {
     auto source = quiz();
     source.language = "zh_CN";
@@ -212,7 +212,7 @@ TEST(Page, WarnsOfALineThatFails)
     EXPECT_THAT(warnings.front().message, HasSubstr("n1.crashed"));
 }
 
-TEST(Film, AQuestionCoversItsAnswer)
+TEST(Film, AQuestionHidesItsAnswer)
 {
     const auto film = boost::json::parse(filmOf(storyboardOf(quiz()).value()).value());
     const auto covers = [&](std::size_t step) {
@@ -231,7 +231,7 @@ TEST(Film, AQuestionCoversItsAnswer)
     EXPECT_FALSE(covers(2));
 }
 
-TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
+TEST(FrameStore, StoresEqualContentOnceAndGivesAMessageAKey)
 {
     const auto at = [](double x) {
         render::Drawing drawing;
@@ -249,7 +249,7 @@ TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
                           R"("drawings":[[0,1],[0,2]])"));
 }
 
-TEST(Slides, EachStepHasOneAndAQuestionDoesNotTellItsAnswer)
+TEST(Slides, EachStepHasASlideAndAQuestionDoesNotRevealItsAnswer)
 {
     const auto all = slides(quiz(), render::SvgMeasure(), {}).value();
     ASSERT_EQ(all.size(), 5);
@@ -259,7 +259,7 @@ TEST(Slides, EachStepHasOneAndAQuestionDoesNotTellItsAnswer)
     EXPECT_THAT(wordsOf(all[4]), AllOf(HasSubstr("A majority decides."), HasSubstr("Task:")));
 }
 
-TEST(Slides, ThoseOfAFreeRunFollowItsEpisodes)
+TEST(Slides, FollowTheEpisodesOfAFreeRun)
 {
     auto source = runOf("# No room\ncluster saga\nload rate=5/s\nrun 1s\ncrash hotels\nrun "
                         "1s\nrestart hotels\nrun 2s\n");

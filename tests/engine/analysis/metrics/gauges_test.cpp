@@ -115,10 +115,10 @@ TEST(Gauges, AreTheNumbersThatAFacetGivesAMeaning)
     EXPECT_TRUE(gaugesOf(nullptr).empty());
 }
 
-class ReadingsTest : public testing::Test
+class GaugeSamplerTest : public testing::Test
 {
 protected:
-    ReadingsTest()
+    GaugeSamplerTest()
     {
         trace::RunInfo about = made.trace()->about();
         about.card.state = describe::shapeOf<Machine>();
@@ -142,7 +142,7 @@ protected:
     const std::function<bool()> goOn = [] { return false; };
 };
 
-TEST_F(ReadingsTest, AreOfTheEndOfEachBucketAndOfMembersThatAreUp)
+TEST_F(GaugeSamplerTest, SamplesRunningMembersAtTheEndOfEachBucket)
 {
     GaugeSampler readings(wholeTrace, knownStates);
     const TimeBuckets cut{24, 0, 5}; // 16.8 ms: the last of them lies beyond the run
@@ -182,7 +182,7 @@ public:
     }
 };
 
-TEST_F(ReadingsTest, NodeWithoutALogIsNotBehind)
+TEST_F(GaugeSamplerTest, NodeWithoutALogIsNotBehind)
 {
     auto about = wholeTrace->about();
     about.members.push_back({NodeId(3), "n3", ""});
@@ -201,7 +201,7 @@ TEST_F(ReadingsTest, NodeWithoutALogIsNotBehind)
     EXPECT_EQ(committed[3].values[0], 0) << "what its state says is not hidden";
 }
 
-TEST_F(ReadingsTest, AStateIsFoundOnce)
+TEST_F(GaugeSamplerTest, LooksUpEachStateOnlyOnce)
 {
     GaugeSampler readings(wholeTrace, knownStates);
     const TimeBuckets cut{20, 0, 64};
@@ -213,7 +213,7 @@ TEST_F(ReadingsTest, AStateIsFoundOnce)
     EXPECT_EQ(knownStates->asked.size(), asked);
 }
 
-TEST_F(ReadingsTest, StoppedEarlyItHasTheCoarsePicture)
+TEST_F(GaugeSamplerTest, HasCoarseSamplesWhenStoppedEarly)
 {
     GaugeSampler readings(wholeTrace, knownStates);
     const TimeBuckets cut{20, 0, 64};
@@ -226,14 +226,14 @@ TEST_F(ReadingsTest, StoppedEarlyItHasTheCoarsePicture)
     EXPECT_FALSE(std::isnan(lines[0].values[47])) << "far apart";
 }
 
-TEST_F(ReadingsTest, WithoutStatesThereAreNoGauges)
+TEST_F(GaugeSamplerTest, WithoutStatesThereAreNoGauges)
 {
     GaugeSampler readings(wholeTrace, nullptr);
     EXPECT_TRUE(readings.read({20, 0, 8}, EventId(64), goOn));
     EXPECT_TRUE(std::isnan(readings.linesOf(0, {20, 0, 8}, EventId(64))[0].values[0]));
 }
 
-TEST_F(ReadingsTest, TimeInListsIsAddedUp)
+TEST_F(GaugeSamplerTest, TimeInListsIsAddedUp)
 {
     const auto statuses = stateMetricsOf(*wholeTrace, *knownStates, EventId(64)).timesInLists;
     ASSERT_EQ(statuses.size(), 1U) << "a queue is no badge, a log neither";
@@ -243,7 +243,7 @@ TEST_F(ReadingsTest, TimeInListsIsAddedUp)
     EXPECT_EQ(stateMetricsOf(*wholeTrace, *knownStates, {}).timesInLists[0].time, 0ms);
 }
 
-TEST_F(ReadingsTest, TheMostThatALevelWasIsKnownAndAtWhom)
+TEST_F(GaugeSamplerTest, ReportsThePeakOfEachLevelAndItsNode)
 {
     const auto levels = stateMetricsOf(*wholeTrace, *knownStates, EventId(64)).levels;
     EXPECT_THAT(levels,
@@ -271,7 +271,7 @@ public:
     }
 };
 
-TEST_F(ReadingsTest, AShareIsOfTheNodeThatItFallsOn)
+TEST_F(GaugeSamplerTest, AttributesAShareToTheNodeThatReceivesIt)
 {
     auto about = wholeTrace->about();
     about.card.state = describe::shapeOf<test::Spreader>();

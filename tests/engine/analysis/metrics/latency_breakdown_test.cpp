@@ -13,7 +13,7 @@ using trace::Kind;
 constexpr RequestId first{c1, 1};
 
 /// A trace of requests, whose events follow each other.
-class SpentTest : public testing::Test
+class LatencyBreakdownTest : public testing::Test
 {
 protected:
     EventId event(Duration at, Kind kind, NodeId node, NodeId peer, EventId cause,
@@ -57,7 +57,7 @@ protected:
     trace::Trace trace{trace::RunInfo{}};
 };
 
-TEST_F(SpentTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
+TEST_F(LatencyBreakdownTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
 {
     const auto request = event(4ms, Kind::Request, c1, n1, {}, first);
     const auto arrived = asked(4ms, 7ms, request);
@@ -73,7 +73,7 @@ TEST_F(SpentTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
     EXPECT_EQ(row().request.tries, 1);
 }
 
-TEST_F(SpentTest, WaitingForAFreeClientCounts)
+TEST_F(LatencyBreakdownTest, WaitingForAFreeClientCounts)
 {
     trace::Event waits{{}, Instant(1ms), c1, {}, Kind::Note, trace::queuedDetail};
     trace.record(EventId(1), std::move(waits));
@@ -83,7 +83,7 @@ TEST_F(SpentTest, WaitingForAFreeClientCounts)
     EXPECT_EQ(row().breakdown.queue, 4ms);
 }
 
-TEST_F(SpentTest, ATryWithoutAnswerIsLostTime)
+TEST_F(LatencyBreakdownTest, AnAttemptWithoutAResponseIsLostTime)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto silent = event(0ms, Kind::Send, c1, n1, request, first, Channel::Request);
@@ -94,7 +94,7 @@ TEST_F(SpentTest, ATryWithoutAnswerIsLostTime)
     EXPECT_EQ(row().request.tries, 2);
 }
 
-TEST_F(SpentTest, WhatIsUnderWayHasTakenTimeUntilNow)
+TEST_F(LatencyBreakdownTest, ARequestInFlightCountsItsTimeUntilNow)
 {
     const auto request = event(10ms, Kind::Request, c1, n1, {}, first);
     asked(10ms, 12ms, request);
@@ -104,7 +104,7 @@ TEST_F(SpentTest, WhatIsUnderWayHasTakenTimeUntilNow)
     EXPECT_EQ(row().node(), NodeId{});
 }
 
-TEST_F(SpentTest, ATimeOutOfTheReceivingNodeIsLostTime)
+TEST_F(LatencyBreakdownTest, ATimeoutOfTheReceivingNodeIsLostTime)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto arrived = asked(0ms, 1ms, request);
@@ -117,7 +117,7 @@ TEST_F(SpentTest, ATimeOutOfTheReceivingNodeIsLostTime)
     EXPECT_EQ(row().breakdown, (LatencyBreakdown{.lost = 200ms, .network = 2ms, .others = 5ms}));
 }
 
-TEST_F(SpentTest, ABalancersTimeOutAndThePauseAfterItAreLostTime)
+TEST_F(LatencyBreakdownTest, ABalancersTimeoutAndThePauseAfterItAreLostTime)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto out = event(1ms, Kind::Send, n1, n2, asked(0ms, 1ms, request));
@@ -132,7 +132,7 @@ TEST_F(SpentTest, ABalancersTimeOutAndThePauseAfterItAreLostTime)
     EXPECT_EQ(row().breakdown, (LatencyBreakdown{.lost = 209ms, .network = 2ms, .others = 5ms}));
 }
 
-TEST_F(SpentTest, WaitingAfterADroppedMessageIsLostTime)
+TEST_F(LatencyBreakdownTest, WaitingAfterADroppedMessageIsLostTime)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto out = event(2ms, Kind::Send, n1, n2, asked(0ms, 1ms, request));
@@ -142,7 +142,7 @@ TEST_F(SpentTest, WaitingAfterADroppedMessageIsLostTime)
     EXPECT_EQ(row().breakdown, (LatencyBreakdown{.lost = 249ms, .network = 2ms, .others = 2ms}));
 }
 
-TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
+TEST_F(LatencyBreakdownTest, WaitingForAClientWhoseAttemptFailsIsLostTime)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     trace.record(EventId(2), {{}, Instant(100ms), c1, {}, Kind::Note, trace::queuedDetail});
@@ -154,7 +154,7 @@ TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
     EXPECT_EQ(table.rows().at(1).breakdown, (LatencyBreakdown{.queue = 5ms, .lost = 400ms}));
 }
 
-TEST_F(SpentTest, WaitingForABatchIsQueueing)
+TEST_F(LatencyBreakdownTest, WaitingForABatchIsQueueing)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto timer = event(6ms, Kind::Timer, n1, {}, asked(0ms, 1ms, request));
@@ -162,7 +162,7 @@ TEST_F(SpentTest, WaitingForABatchIsQueueing)
     EXPECT_EQ(row().breakdown, (LatencyBreakdown{.queue = 5ms, .network = 2ms}));
 }
 
-TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
+TEST_F(LatencyBreakdownTest, TheQueueOfABackendIsTimeOfOtherNodes)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto busy = event(0ms, Kind::Start, n2, {}, {});
@@ -174,7 +174,7 @@ TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
     EXPECT_EQ(row().breakdown, (LatencyBreakdown{.network = 2ms, .others = 50ms}));
 }
 
-TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
+TEST_F(LatencyBreakdownTest, OnlyTheAttemptBeforeAPauseOfTheReceivingNodeIsLost)
 {
     using Is = requests::PathSegment::Kind;
     requests::CriticalPath path{.lastTarget = n1};

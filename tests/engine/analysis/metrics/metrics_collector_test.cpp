@@ -36,7 +36,7 @@ TEST(Operations, LastFromRequestToReply)
     EXPECT_EQ(totals.responsesBy(n2), 0U);
 }
 
-TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
+TEST(Operations, CountFromTheirArrivalEvenIfTheyWereQueued)
 {
     HandMade run;
     const auto note = run.text(5ms, Kind::Note, "waits", c1, {}, trace::queuedDetail);
@@ -60,7 +60,7 @@ TEST(Operations, WhoseBeginningWasLostAreNotCounted)
     EXPECT_EQ(totalsOf(run.meter()).done, 0U);
 }
 
-TEST(Operations, RoundTripsAreTheMessagesOneAfterTheOther)
+TEST(Operations, RoundTripsCountSequentialMessages)
 {
     HandMade run;
     const RequestId id{c1, 1};
@@ -98,7 +98,7 @@ std::vector<std::pair<Duration, Duration>> unavailable(const HandMade& run)
 
 using Intervals = std::vector<std::pair<Duration, Duration>>;
 
-TEST(Unavailable, UnavailableMeansWaitingWithoutAnswers)
+TEST(Outages, LastWhileClientsWaitWithoutResponses)
 {
     HandMade run;
     run.operation(0ms, 90ms, 1);
@@ -107,7 +107,7 @@ TEST(Unavailable, UnavailableMeansWaitingWithoutAnswers)
     EXPECT_EQ(unavailable(run), (Intervals{{600ms, 900ms}}));
 }
 
-TEST(Unavailable, RefusalsDoNotEndUnavailability)
+TEST(Outages, AreNotEndedByRefusals)
 {
     HandMade run;
     run.operation(0ms, 5ms, 1);
@@ -118,7 +118,7 @@ TEST(Unavailable, RefusalsDoNotEndUnavailability)
     EXPECT_EQ(unavailable(run), (Intervals{{10ms, 420ms}}));
 }
 
-TEST(Unavailable, EndsWhereClientsGaveUpAndStayedAway)
+TEST(Outages, EndWhenClientsTimeOutAndDoNotReturn)
 {
     HandMade run;
     run.operation(0ms, 300ms, 1, Answer::Unknown);
@@ -126,7 +126,7 @@ TEST(Unavailable, EndsWhereClientsGaveUpAndStayedAway)
     EXPECT_EQ(unavailable(run), (Intervals{{0ms, 300ms}}));
 }
 
-TEST(Unavailable, GoesOnToTheEndOfTheRun)
+TEST(Outages, CanLastToTheEndOfTheRun)
 {
     HandMade run;
     run.request(50ms, {c1, 1});
@@ -138,7 +138,7 @@ TEST(Unavailable, GoesOnToTheEndOfTheRun)
     EXPECT_EQ(totalsOf(run.meter()).outageTime, 340ms);
 }
 
-TEST(Unavailable, OthersAreServedMeanwhile)
+TEST(Outages, ASlowRequestIsNoOutageWhileOthersAreServed)
 {
     HandMade run;
     const auto slow = run.request(0ms, {c2, 1});
@@ -149,7 +149,7 @@ TEST(Unavailable, OthersAreServedMeanwhile)
     EXPECT_THAT(unavailable(run), IsEmpty());
 }
 
-TEST(Meter, MarksActsOnceAndWhatBefellNodes)
+TEST(MetricsCollector, MarksEachActionOnceAndMarksCrashesAndViolations)
 {
     HandMade run;
     const auto act = run.text(10ms, Kind::Act, "partition {n1} {n2}");
@@ -167,7 +167,7 @@ TEST(Meter, MarksActsOnceAndWhatBefellNodes)
     EXPECT_EQ(meter.markers()[0].event, act);
 }
 
-TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
+TEST(MetricsCollector, GivesTheSameNumbersForAGrowingTrace)
 {
     sim::Settings settings;
     settings.clients = 3;
@@ -196,7 +196,7 @@ TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
     EXPECT_EQ(a.outages, b.outages);
 }
 
-TEST(Meter, CountsMessagesBytesWritesAndWork)
+TEST(MetricsCollector, CountsMessagesBytesWritesAndWork)
 {
     sim::Simulation world(test::ringProtocol(), test::ringSetup(), {});
     const auto trace = std::make_shared<trace::Trace>(world.about());

@@ -27,7 +27,7 @@ session::Recording troubledRun()
                        "at 1500ms isolate tm1\nrun 1500ms\n");
 }
 
-TEST(Model, IsReadOnceForAllItsUsersAndAnewForAFork)
+TEST(RequestModel, IsReadOnceForAllItsUsersAndAgainForAFork)
 {
     HandMade run;
     run.operation(1ms, 2ms, 1);
@@ -41,7 +41,7 @@ TEST(Model, IsReadOnceForAllItsUsersAndAnewForAFork)
     EXPECT_EQ(RequestModel(*fork).open().size(), 1U);
 }
 
-TEST(Model, KnowsNoRequestBeyondItsEvent)
+TEST(RequestModel, KnowsNoRequestBeyondItsEvent)
 {
     const auto run = troubledRun();
     const RequestModel whole(*run.trace);
@@ -60,7 +60,7 @@ TEST(Model, KnowsNoRequestBeyondItsEvent)
     }
 }
 
-TEST(Model, IsReadOnSeveralThreadsWhileItsTraceGrows)
+TEST(RequestModel, IsReadOnSeveralThreadsWhileItsTraceGrows)
 {
     constexpr std::uint32_t count = 20'000;
     HandMade run;
@@ -81,7 +81,7 @@ TEST(Model, IsReadOnSeveralThreadsWhileItsTraceGrows)
     }
 }
 
-TEST(Measures, OfAnyRangeEqualTheTally)
+TEST(MetricDefinitions, AgreeWithTheOutcomeCountsOfAnyRange)
 {
     const auto run = troubledRun();
     const auto end = run.run->now();
@@ -110,7 +110,7 @@ TEST(Measures, OfAnyRangeEqualTheTally)
     }
 }
 
-TEST(Measures, TheThreeKindsOfFailedKeepTheirMeanings)
+TEST(MetricDefinitions, TheThreeKindsOfFailureKeepTheirMeanings)
 {
     HandMade run({{"Total", "", "aborted"}});
     run.operation(0ms, 1ms, 1);
@@ -129,7 +129,7 @@ TEST(Measures, TheThreeKindsOfFailedKeepTheirMeanings)
     EXPECT_TRUE(std::isinf(read(Measure::WaitP99)));
 }
 
-TEST(Measures, EachHasOneRowAndItsOwnTranslatedLabel)
+TEST(MetricDefinitions, EachHasOneRowAndItsOwnTranslatedLabel)
 {
     const auto chinese = session::chinese("raft");
     const auto table = measureDefinitions();

@@ -30,7 +30,7 @@ double sumOf(const PlotSeries& line)
         [](double sum, double each) { return std::isnan(each) ? sum : sum + each; });
 }
 
-TEST(Cut, IsAsFineAsItMayBe)
+TEST(TimeBuckets, AreAsNarrowAsTheMaxCountAllows)
 {
     const auto cut = TimeBuckets::covering({at(1s), at(2s)}, 100);
     EXPECT_LE(cut.count, 100U);
@@ -79,7 +79,7 @@ TEST(Plot, ThroughputIsPerSecondOfTheRunSoFar)
     EXPECT_NEAR(lineOf(plot, "unknown").values[0], 20, 8);
 }
 
-TEST(Plot, WaitingCountsWhatIsUnderWayAndInLine)
+TEST(Plot, WaitingCountsRequestsInFlightAndQueued)
 {
     HandMade run;
     const auto begun = run.request(10ms, {c1, 1});
@@ -149,7 +149,7 @@ TEST(Plot, TheWholeRunAndAFewMillisecondsOfItCountTheSameEvents)
     }
 }
 
-TEST(Plot, EveryChartHasLinesOfTheCutsLength)
+TEST(Plot, EverySeriesHasOneValuePerBucket)
 {
     const auto cut = TimeBuckets::covering({at(0ns), at(20s)}, 100);
     for (const auto chart : {Chart::Latency, Chart::Throughput, Chart::Waiting, Chart::Messages,
@@ -167,7 +167,7 @@ TEST(Plot, EveryChartHasLinesOfTheCutsLength)
     EXPECT_EQ(plotOf(ringMeter(), Chart::Work, cut).lines.size(), 3U) << "a line a member";
 }
 
-TEST(Shares, AreOfTheWindowAndAddUp)
+TEST(NodeWorkShares, CoverTheTimeWindowAndAddUp)
 {
     const auto shares = workSharesIn(ringMeter(), {at(5s), at(10s)});
     ASSERT_EQ(shares.size(), 3U);

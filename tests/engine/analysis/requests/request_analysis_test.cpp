@@ -30,7 +30,7 @@ struct AnalysedRun
     RequestAnalysis analysis;
 };
 
-TEST(Analysis, TheUsualLatencyDoesNotFollowAnOverload)
+TEST(RequestAnalysis, TheBaselineLatencyDoesNotFollowAnOverload)
 {
     const std::string calm =
         "cluster load_balancer seed=2 clients=80\nload loop=open rate=30/s\nrun 2s\n";
@@ -40,7 +40,7 @@ TEST(Analysis, TheUsualLatencyDoesNotFollowAnOverload)
               usual);
 }
 
-TEST(Conditions, AChangeBackToThePlannedLinksIsARepair)
+TEST(FaultConditions, AChangeBackToThePlannedLinksIsARepair)
 {
     for (const std::string links : {"network", "link n1 n2"}) {
         const auto lasting = [&](const char* bandwidth) {
@@ -55,7 +55,7 @@ TEST(Conditions, AChangeBackToThePlannedLinksIsARepair)
     }
 }
 
-TEST(Conditions, EachLastsFromItsActUntilItIsMended)
+TEST(FaultConditions, EachLastsFromItsActionUntilItIsRepaired)
 {
     const std::vector<std::tuple<std::string, std::string, Is, NodeId>> rows{
         {"crash n1", "restart n1", Is::Down, {}},
@@ -82,7 +82,7 @@ TEST(Conditions, EachLastsFromItsActUntilItIsMended)
     }
 }
 
-TEST(Conditions, ThePresentOnesKeepTheFaultsThatMadeThem)
+TEST(FaultConditions, ActiveConditionsKeepTheFaultsThatCausedThem)
 {
     const AnalysedRun run("cluster raft nodes=3\nload rate=20/s\nat 1s disk n3 full\n"
                           "at 2s cut n1 -> n2\nat 3s isolate n1\nat 4s heal n1 n3\n");

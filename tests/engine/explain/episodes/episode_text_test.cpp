@@ -35,7 +35,7 @@ void expectChinese(const render::Vocabulary& vocabulary, const std::string& patt
         << translation;
 }
 
-TEST(EpisodeWording, EachPatternHasItsChinese)
+TEST(EpisodeFormatter, EachPatternHasAChineseTranslation)
 {
     const std::regex comment("//.*");
     const std::regex joint("\"\\s+\"");
@@ -62,7 +62,7 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
     EXPECT_GT(patterns, 150U);
 }
 
-TEST(EpisodeWording, EachRowOfAShippedCardHasItsChinese)
+TEST(EpisodeFormatter, EachRowOfAShippedCardHasAChineseTranslation)
 {
     for (const auto& id : {"raft", "paxos", "replication", "two_phase_commit", "saga",
                            "partitioning", "load_balancer"}) {
@@ -93,7 +93,7 @@ TEST(EpisodeWording, EachRowOfAShippedCardHasItsChinese)
     }
 }
 
-TEST(EpisodeWording, ChineseHasASpaceBesideAName)
+TEST(EpisodeFormatter, ChineseHasASpaceBesideAName)
 {
     const Episode none;
     const trace::RunInfo about;
@@ -103,7 +103,7 @@ TEST(EpisodeWording, ChineseHasASpaceBesideAName)
     EXPECT_EQ(formatter.formatPattern("without {what}", {{"what", "崩溃"}}), "没有崩溃");
 }
 
-TEST(EpisodeWording, AStoryInChinese)
+TEST(EpisodeFormatter, FormatsEpisodesInChinese)
 {
     const ExplainedRun run("cluster raft nodes=5 seed=1 clients=3\nload rate=50/s keys=9\nrun 1s\n"
                            "crash n3\nrun 2s\nrestart n3\nrun 1s\nisolate leader\nrun 2s\n");

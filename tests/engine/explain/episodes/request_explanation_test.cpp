@@ -75,13 +75,13 @@ struct ReportedRun : render::FreeRun
     EpisodeFinder finder{trace, recording.states};
 };
 
-class RequestStories : public testing::TestWithParam<TwoFaults>
+class RequestExplanations : public testing::TestWithParam<TwoFaults>
 {
 protected:
     ReportedRun run{GetParam().scenario()};
 };
 
-TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
+TEST_P(RequestExplanations, AddUpAndNameTheFaultsThatTheAnalysisBlames)
 {
     analysis::requests::RequestAnalysis facts(*run.trace);
     facts.readEvents(run.state.event);
@@ -111,7 +111,7 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
     EXPECT_GT(blamed, 0U);
 }
 
-TEST_P(RequestStories, EachFaultWithACostLeadsToARequestThatNamesIt)
+TEST_P(RequestExplanations, EachFaultWithACostLeadsToARequestThatNamesIt)
 {
     std::size_t offered = 0;
     for (const auto& episode : run.finder.episodeLog({}).episodes) {
@@ -125,7 +125,7 @@ TEST_P(RequestStories, EachFaultWithACostLeadsToARequestThatNamesIt)
     EXPECT_GT(offered, 0U);
 }
 
-TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
+TEST_P(RequestExplanations, HaveReadablePicturesInBothLanguages)
 {
     const render::SvgMeasure measure;
     const auto chinese =
@@ -180,7 +180,7 @@ const std::vector<TwoFaults> twoFaults{
     {"chain", "replication strategy=chain", "n1", "n2"},
     {"quorum", "replication strategy=quorum", "n1", "n2"},
 };
-INSTANTIATE_TEST_SUITE_P(AfterTwoFaults, RequestStories,
+INSTANTIATE_TEST_SUITE_P(AfterTwoFaults, RequestExplanations,
                          testing::ValuesIn(test::sampleOf(twoFaults)),
                          [](const auto& each) { return each.param.name; });
 
@@ -189,7 +189,7 @@ ReportedRun narrationRun(const std::string& name)
     return ReportedRun(std::ranges::find(twoFaults, name, &TwoFaults::name)->scenario());
 }
 
-TEST(ARequestsStory, SaysWhichFaultUndidASagaAndWhichDelayedIt)
+TEST(RequestExplanation, SaysWhichFaultMadeASagaCompensateAndWhichDelayedIt)
 {
     auto run = narrationRun("saga");
     const auto story = run.slowest();
@@ -216,14 +216,14 @@ The cause: orchestrator waited for hotels to execute its step, but hotels had go
     EXPECT_EQ(run.tell({story.nextSimilar}).similarCount, story.similarCount);
 }
 
-TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
+TEST(RequestExplanation, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 {
     const auto run = narrationRun("commit");
     EXPECT_THAT(formatRequest(run.slowest(), *run.trace, {}).failure.text,
                 HasSubstr("p2 had gone down; in addition, tm1 was paused"));
 }
 
-TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
+TEST(RequestExplanation, TreatsALongTransitAsAbnormalAndNamesASilentReceiver)
 {
     const trace::Trace empty{trace::RunInfo{}};
     analysis::requests::FaultConditions conditions(empty);
@@ -241,7 +241,7 @@ TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
     EXPECT_EQ(stage.faults, analysis::requests::FaultIds{EventId(7)});
 }
 
-TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
+TEST(RequestExplanation, IsGivenWhileTheRequestWaitsAndWhenItTimesOut)
 {
     const std::string hangs = "cluster two_phase_commit clientPatience=2s\nrun 1s\npause tm1\n"
                               "request write x 1\nrun 1s\n";
@@ -286,7 +286,7 @@ struct NewRunStories : ReportedRun
 
 // With release=0.5 the balancer ejects busy backends, and routers retry for clients that have left.
 // Several stories below need that.
-TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
+TEST(NewRunExplanation, NamesEachBackendThatTheBalancerExcludes)
 {
     const NewRunStories run("load_balancer release=0.5",
                             {"cut lb1 b4", "crash b1", "heal", "restart b1"});
@@ -318,7 +318,7 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
     EXPECT_GT(checked, 10U);
 }
 
-TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
+TEST(NewRunExplanation, ReportsQueuesThatOutlastTheirFaultsBesideTheBaselineLatency)
 {
     const NewRunStories run(
         "load_balancer release=0.5",
@@ -335,7 +335,7 @@ TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
     EXPECT_LT(late.baselineLatency, 35ms);
 }
 
-TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
+TEST(NewRunExplanation, SaysThatATimedOutWriteWasExecutedIfAndOnlyIfADiskHasIt)
 {
     // The requests named below are those of the run in which all clients begin at r1.
     const NewRunStories run("partitioning release=0.5 cpuTime=0s nodeBandwidth=unlimited",
@@ -365,7 +365,7 @@ TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
     EXPECT_THAT(run.textOf("c3#2"), HasSubstr("After the client had timed out, r1 responded"));
 }
 
-TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
+TEST(RequestExplanation, DoesNotCallAWriteExecutedThatACrashHasLost)
 {
     for (const bool crashes : {false, true}) {
         const ReportedRun run(
@@ -381,7 +381,7 @@ TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
     }
 }
 
-TEST(AStoryOfNewRun, NamesTheCrashOfACoordinatorThatWasWaiting)
+TEST(NewRunExplanation, NamesTheCrashOfACoordinatorThatWasWaiting)
 {
     const NewRunStories run("two_phase_commit",
                             {"pause p1", "crash tm1", "resume p1", "restart tm1"});
@@ -391,7 +391,7 @@ TEST(AStoryOfNewRun, NamesTheCrashOfACoordinatorThatWasWaiting)
     EXPECT_THAT(run.textOf("c15#3"), HasSubstr("The request never reached a node"));
 }
 
-TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
+TEST(NewRunExplanation, NamesBothFaultsThatTookTheMajorityAndReportsTheSearchOnce)
 {
     const NewRunStories run("raft",
                             {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"});
@@ -410,7 +410,7 @@ TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
     EXPECT_THAT(run.textOf("c2#3"), HasSubstr("n5 executed the request"));
 }
 
-TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
+TEST(NewRunExplanation, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
 {
     const NewRunStories run("replication",
                             {"partition {n1 n2} {n3 monitor}", "crash n3", "heal", "restart n3"});
@@ -422,7 +422,7 @@ TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
         << "three equal refusals are one";
 }
 
-TEST(AStoryOfNewRun, NamesEjectedBackendsBesideADrainedOne)
+TEST(NewRunExplanation, NamesEjectedBackendsBesideADrainedOne)
 {
     const NewRunStories run("load_balancer release=0.5",
                             {"pause b1", "request drain b2 from c240 to lb1", "resume b1", ""});
@@ -430,7 +430,7 @@ TEST(AStoryOfNewRun, NamesEjectedBackendsBesideADrainedOne)
                 HasSubstr("b2 had been drained, and b3 and b4 had been ejected"));
 }
 
-TEST(AStoryOfNewRun, NamesTheDeadPrimaryToWhichBackupsRedirect)
+TEST(NewRunExplanation, NamesTheDeadPrimaryToWhichBackupsRedirect)
 {
     const NewRunStories run("replication",
                             {"pause monitor", "crash n1", "resume monitor", "restart n1"});
@@ -440,7 +440,7 @@ TEST(AStoryOfNewRun, NamesTheDeadPrimaryToWhichBackupsRedirect)
             "Meanwhile, c35 waited for n1, but n1 had gone down; in addition, monitor was paused"));
 }
 
-TEST(AStoryOfNewRun, NamesAShortCrashThatEndedAWait)
+TEST(NewRunExplanation, NamesAShortCrashThatEndedAWait)
 {
     const NewRunStories run("two_phase_commit",
                             {"pause p1", "crash tm1\nrun 700ms\nrestart tm1", "resume p1", ""});
@@ -449,7 +449,7 @@ TEST(AStoryOfNewRun, NamesAShortCrashThatEndedAWait)
                                HasSubstr("900 ms  tm1 was back, but c4 was still waiting")));
 }
 
-TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
+TEST(NewRunExplanation, NamesTheBackendsMarkedDownWhenTheRequestWasQueued)
 {
     const NewRunStories run("load_balancer", {"cut lb1 b4", "crash b1", "heal", "restart b1"});
     const auto story = run.tell({.name = "c37#2"});
@@ -464,7 +464,7 @@ TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
 
 /// If stories give only one of two faults as the cause of an answer, that fault alone must bring it
 /// about. A request that was given up is told without a cause.
-TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
+TEST_P(RequestExplanations, NameAFaultAloneOnlyIfItFailsRequestsAlone)
 {
     constexpr std::array kinds{std::pair("crash", "restart"), std::pair("pause", "resume"),
                                std::pair("isolate", "heal")};
@@ -507,7 +507,7 @@ TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
     }
 }
 
-TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
+TEST(NewRunExplanation, GroupsOnlyRefusalsWithTheSameResponse)
 {
     const NewRunStories run("load_balancer", {"pause b3", "crash b1", "", ""});
     std::map<std::string, std::vector<EventId>> byAnswer;
@@ -523,7 +523,7 @@ TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
     }
 }
 
-TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
+TEST(NewRunExplanation, OmitsWhatANodeAssumedDuringAnEarlierAttempt)
 {
     const ReportedRun run(
         "cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 clientTimeout=1s "
@@ -535,7 +535,7 @@ TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
                                testing::Not(testing::HasSubstr("b4 had just recovered"))));
 }
 
-TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
+TEST(NewRunExplanation, OmitsASlowStartThatEndedWhileAQueueFilled)
 {
     const ReportedRun run(
         R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
@@ -552,7 +552,7 @@ at #21856 stop
                                Not(HasSubstr("just recovered"))));
 }
 
-TEST(AStoryOfNewRun, StaysWithTheOrchestratorWhileItsClientTriesAPausedService)
+TEST(NewRunExplanation, StaysWithTheOrchestratorWhileItsClientTriesAPausedService)
 {
     const NewRunStories run("saga", {"pause flights", "", "resume flights", ""});
     EXPECT_THAT(run.textOf("c1#16"),

@@ -134,7 +134,7 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
     }
 }
 
-TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostSeventyWords)
+TEST(PrintedIncidents, OfTwoOrThreeFaultsHaveAMedianOfAtMostSeventyWords)
 {
     std::vector<std::size_t> lengths;
     std::ifstream file(LIGHTCONE_SOURCE_DIR "/tests/data/several_faults.txt");

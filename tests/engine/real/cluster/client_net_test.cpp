@@ -277,7 +277,7 @@ TEST_F(LoadTest, AClosedLoopIsPaced)
     EXPECT_EQ(result.done, ended);
 }
 
-TEST_F(LoadTest, ClientsThinkAfterAnAnswer)
+TEST_F(LoadTest, ClientsThinkAfterAResponse)
 {
     auto plan = planOf("get", 20);
     plan.clients = 1;
@@ -330,9 +330,9 @@ TEST_F(TransactionLoadTest, SupportsEveryProtocol)
     EXPECT_GT(keys.size(), 20U);
 }
 
-struct LargeAnswerTest : ClientTest
+struct LargeResponseTest : ClientTest
 {
-    LargeAnswerTest()
+    LargeResponseTest()
         : ClientTest({"two_phase_commit",
                       {{"participants", "3"},
                        {"data", "p1: a=1; p2: b=1; p3: c=1"},
@@ -347,7 +347,7 @@ struct LargeAnswerTest : ClientTest
     }
 };
 
-TEST_F(LargeAnswerTest, AnAnswerThatIsTooLargeIsExplained)
+TEST_F(LargeResponseTest, AResponseThatIsTooLargeIsExplained)
 {
     auto patient = plan();
     patient.settings.timeout = patient.settings.patience = std::chrono::seconds(25);

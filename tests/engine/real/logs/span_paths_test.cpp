@@ -109,7 +109,7 @@ SpanPath declinedOrder()
                      {6, "stock", "release", 42, 58, "SERVER", true}});
 }
 
-TEST(SpanStory, SaysWhichServiceTookTheTime)
+TEST(SpanExplanation, SaysWhichServiceTookTheTime)
 {
     const SpanPath path({{0, "shop", "buy", 0, 500, "SERVER"},
                          {1, "shop", "pay", 20, 480, "CLIENT"},
@@ -123,7 +123,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
     EXPECT_EQ(sequenceDiagramOf(trace, story->diagramEvents, {}).lanes.size(), 3U);
 }
 
-TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
+TEST(SpanPaths, TheExplanationNamesTheFailedCallAndTheTimeAtEachService)
 {
     const auto run = declinedOrder().run;
     const EventId last(run.trace->size());
@@ -181,7 +181,7 @@ TEST(SpanPaths, ChildrenThatBarelyOverlapFollowEachOther)
         "b 100, c 100");
 }
 
-TEST(SpanPaths, WhatACalleeDoesAfterATimeOutDoesNotCount)
+TEST(SpanPaths, WhatACalleeDoesAfterATimeoutDoesNotCount)
 {
     const SpanPath path({{0, "a", "r", 0, 60, "", true},
                          {1, "a", "x", 5, 55, "CLIENT", true},
@@ -198,7 +198,7 @@ TEST(SpanPaths, NobodyWaitsForAConsumer)
     EXPECT_EQ(path.failure, "“r” failed in a");
 }
 
-TEST(SpanPaths, ATryThatWasRepeatedCostsTimeButIsNoCause)
+TEST(SpanPaths, ARetriedAttemptCostsTimeButIsNotACause)
 {
     const SpanPath path({{0, "a", "r", 0, 60, "", true},
                          {1, "a", "select", 0, 10, "CLIENT", true},
@@ -239,7 +239,7 @@ TEST(SpanPaths, ASpanWithoutALengthLeavesItsChildrenToItsParent)
               "a 10, b 30, a 10");
 }
 
-TEST(SpanPaths, TheLegsOfAnyTreeCoverItsRoot)
+TEST(SpanPaths, TheSegmentsOfAnyTreeCoverItsRoot)
 {
     const std::array<std::string, 5> kinds{"", "CLIENT", "SERVER", "PRODUCER", "CONSUMER"};
     for (unsigned seed = 0; seed < 200; ++seed) {

@@ -14,7 +14,7 @@ using testing::HasSubstr;
 using testing::Not;
 using testing::StartsWith;
 
-TEST(UntoldFacts, ACandidateNamesThePeersThatItCouldNotReach)
+TEST(ImportedFacts, ACandidateNamesThePeersThatItCouldNotReach)
 {
     std::string log;
     for (int second = 1; second <= 5; second += 2) {
@@ -34,7 +34,7 @@ TEST(UntoldFacts, ACandidateNamesThePeersThatItCouldNotReach)
                                   Not(HasSubstr("no reason")))));
 }
 
-TEST(UntoldFacts, TheLinesOfAProgramThatEmbedsRaftStayWithTheirTimes)
+TEST(ImportedFacts, TheLinesOfAProgramThatEmbedsRaftStayWithTheirTimes)
 {
     const auto runIn = [](const char* form) {
         return ForeignRun(
@@ -49,7 +49,7 @@ TEST(UntoldFacts, TheLinesOfAProgramThatEmbedsRaftStayWithTheirTimes)
     EXPECT_EQ(trace[EventId(trace.size())].at - Instant(), std::chrono::seconds(8));
 }
 
-TEST(UntoldFacts, ASpanThatFailsInASuccessfulOperationIsToldOnce)
+TEST(ImportedFacts, ASpanThatFailsInASuccessfulOperationIsReportedOnce)
 {
     std::string spans;
     for (int trace = 1; trace <= 2; ++trace) {
@@ -65,7 +65,7 @@ TEST(UntoldFacts, ASpanThatFailsInASuccessfulOperationIsToldOnce)
                 ElementsAre(StartsWith("The span “charge” of payments failed 2 times")));
 }
 
-TEST(UntoldFacts, InferredLeadersAreTold)
+TEST(ImportedFacts, InferredLeadersAreReported)
 {
     const auto logOf = [](int term) {
         return fmt::format("Server 700{0} started\nServer 700{0} → Candidate (Term {0})\n"
@@ -77,7 +77,7 @@ TEST(UntoldFacts, InferredLeadersAreTold)
         ElementsAre(StartsWith("n7001 leads in term 1"), StartsWith("n7002 leads in term 2")));
 }
 
-TEST(UntoldFacts, TheTermOfAnyNewRoleIsJudged)
+TEST(ImportedFacts, TheTermOfAnyNewRoleIsChecked)
 {
     const auto endsIn = [](int term) {
         return ForeignRun(

@@ -175,7 +175,7 @@ TEST_F(Following, AWrongSumWithoutACollisionLeadsToTheOldRead)
     EXPECT_THAT(story.headline, testing::EndsWith("when sum was 7"));
 }
 
-TEST(StoryPicture, TwentyFiveNodesFitThePanelOfASmallWindow)
+TEST(ValueTreePicture, TwentyFiveNodesFitThePanelOfASmallWindow)
 {
     for (const std::size_t fan : {2, 3, 5}) {
         ValueTree tree;

@@ -65,7 +65,7 @@ private:
     std::uint64_t m_count = 0;
 };
 
-TEST(Judges, CompareEchoes)
+TEST(WorkloadCheckers, CompareEchoes)
 {
     Trial trial("echo");
     trial.ask(R"({"type":"echo","echo":"a"})", R"({"echo":"a"})");
@@ -74,7 +74,7 @@ TEST(Judges, CompareEchoes)
     EXPECT_THAT(trial.violations(), HasSubstr("n2 was sent \"a\" and answered \"b\""));
 }
 
-TEST(Judges, FindAnIdThatComesTwice)
+TEST(WorkloadCheckers, FindADuplicateId)
 {
     Trial trial("unique-ids");
     trial.ask(R"({"type":"generate"})", R"({"id":[1,2]})");
@@ -86,7 +86,7 @@ TEST(Judges, FindAnIdThatComesTwice)
     EXPECT_THAT(trial.violations(), HasSubstr("expected an \"id\""));
 }
 
-TEST(Judges, NameLostValuesInTheOrderOfTheirRequests)
+TEST(WorkloadCheckers, NameLostValuesInTheOrderOfTheirRequests)
 {
     Trial trial("broadcast");
     trial.ask(R"({"type":"broadcast","message":29})", "{}");
@@ -95,7 +95,7 @@ TEST(Judges, NameLostValuesInTheOrderOfTheirRequests)
     EXPECT_THAT(trial.violations(), testing::StartsWith("no value is lost: 29 is missing"));
 }
 
-TEST(Judges, FindAValueThatIsLost)
+TEST(WorkloadCheckers, FindAValueThatIsLost)
 {
     Trial trial("broadcast");
     trial.ask(R"({"type":"broadcast","message":1})", "{}");
@@ -115,7 +115,7 @@ TEST(Judges, FindAValueThatIsLost)
 }
 
 // An addition with an unknown end may count or not.
-TEST(Judges, AddUp)
+TEST(WorkloadCheckers, CompareACounterWithTheSumOfItsAdditions)
 {
     Trial trial("pn-counter");
     trial.ask(R"({"type":"add","delta":5})", "{}");
@@ -130,7 +130,7 @@ TEST(Judges, AddUp)
                           "with an unknown end do not explain the difference"));
 }
 
-TEST(Judges, FindAStaleRead)
+TEST(WorkloadCheckers, FindAStaleRead)
 {
     Trial trial("lin-kv");
     trial.ask(R"({"type":"write","key":1,"value":3})", "{}");
@@ -165,7 +165,7 @@ TEST(Services, KeepValues)
     EXPECT_EQ(ask(3, R"({"type":"read"})"), "10");
 }
 
-TEST(PeriodicFaults, AreRead)
+TEST(PeriodicFaults, AreParsed)
 {
     const auto groups = readPartition("{n1 n2} {n3}", 3);
     ASSERT_TRUE(groups);

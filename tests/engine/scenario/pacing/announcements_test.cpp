@@ -6,7 +6,7 @@
 namespace lightcone::scenario::pacing {
 namespace {
 
-TEST(News, IsReadAsItWasWritten)
+TEST(Announcements, AreSplitIntoSentencesAndOtherTextStaysWhole)
 {
     const auto text = leaderAnnouncement("n3", true, "term", 2)
         + leaderAnnouncement("n1", false, "view", 0) + roleAnnouncement("p1", "prepared")

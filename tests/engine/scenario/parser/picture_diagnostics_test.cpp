@@ -16,13 +16,13 @@ std::vector<std::string> diagnosticsOfRaftWith(node::Pictures pictures)
     return pictureDiagnostics(card);
 }
 
-TEST(PictureFlaws, ShippedProtocolsHaveNone)
+TEST(PictureDiagnostics, ShippedProtocolsHaveNone)
 {
     ASSERT_GE(node::catalog().size(), 7U);
     EXPECT_THAT(pictureDiagnostics(), testing::IsEmpty());
 }
 
-TEST(PictureFlaws, ABoardNamesTheNearestWord)
+TEST(PictureDiagnostics, AMisspelledNameInABoardGetsASuggestion)
 {
     EXPECT_THAT(
         diagnosticsOfRaftWith(
@@ -36,7 +36,7 @@ TEST(PictureFlaws, ABoardNamesTheNearestWord)
             EndsWith("did you mean 'epoch'?"), EndsWith("did you mean 'Append'?")));
 }
 
-TEST(PictureFlaws, WordsAndLinesAreCheckedAgainstTheirTypes)
+TEST(PictureDiagnostics, WordsAndLinesAreCheckedAgainstTheirTypes)
 {
     EXPECT_THAT(diagnosticsOfRaftWith(
                     {.messages = {{"Votes", "", "yes"}, {"Vote", "grantd", "term {term}"}},
@@ -46,14 +46,14 @@ TEST(PictureFlaws, WordsAndLinesAreCheckedAgainstTheirTypes)
                             EndsWith("'term'?"), EndsWith("'role'?")));
 }
 
-TEST(PictureFlaws, ARoundNamesItsRequestAndItsNumber)
+TEST(PictureDiagnostics, ARoundNamesItsRequestAndItsNumber)
 {
     EXPECT_THAT(diagnosticsOfRaftWith({.rounds = {{"votes", "RequestVotes", "term", "", ""},
                                                   {"votes", "RequestVote", "trem+1", "", ""}}}),
                 ElementsAre(EndsWith("'RequestVote'?"), EndsWith("'term'?")));
 }
 
-TEST(PictureFlaws, RulesAndMeaningsAreChecked)
+TEST(PictureDiagnostics, RulesAndMeaningsAreChecked)
 {
     const node::RuleCard rule{"votes",       "", "", "", "{nod} {1} {after.trem}", "preVot",
                               {"forgetsVot"}};
@@ -63,14 +63,14 @@ TEST(PictureFlaws, RulesAndMeaningsAreChecked)
                             EndsWith("'term'?"), EndsWith("'forgetsVote'?")));
 }
 
-TEST(PictureFlaws, NeedsNameParametersAndFixedRoles)
+TEST(PictureDiagnostics, RequirementsMustNameParametersAndFixedRoles)
 {
     EXPECT_THAT(diagnosticsOfRaftWith(
                     {.episodes = {{"a", "", {{"needs", "all+1-node"}, {"among", "role=leader"}}}}}),
                 ElementsAre(EndsWith("'nodes'?"), testing::HasSubstr("member")));
 }
 
-TEST(PictureFlaws, EpisodesAreCheckedAgainstTheirTypes)
+TEST(PictureDiagnostics, EpisodesAreCheckedAgainstTheirTypes)
 {
     EXPECT_THAT(
         diagnosticsOfRaftWith(

@@ -5,7 +5,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-TEST(Narration, TranslatesOnlyKnownTexts)
+TEST(ScenarioTranslation, TranslatesOnlyKnownTexts)
 {
     const auto narration = ScenarioTranslation::parse(
         "# by hand\nNobody leads.\n= 没有领导者。\n\nWho leads?\n= 谁领导？\n");
@@ -17,7 +17,7 @@ TEST(Narration, TranslatesOnlyKnownTexts)
     EXPECT_FALSE(narration->hasTranslation("Another."));
 }
 
-TEST(Narration, SaysWhichLineIsWrong)
+TEST(ScenarioTranslation, SaysWhichLineIsWrong)
 {
     EXPECT_EQ(ScenarioTranslation::parse("one\ntwo\n", "a.txt").error().text(),
               "a.txt:2:1: expected '= ' and the translation of line 1");
@@ -29,7 +29,7 @@ TEST(Narration, SaysWhichLineIsWrong)
               "a.txt:1:1: expected '= ' and a translation after the last line");
 }
 
-TEST(Narration, IsEmptyWithoutAFile)
+TEST(ScenarioTranslation, IsEmptyWithoutAFile)
 {
     const auto narration = ScenarioTranslation::loadFor("/nowhere/at_all.scenario", "zh_CN");
     ASSERT_TRUE(narration);

@@ -79,7 +79,7 @@ INSTANTIATE_TEST_SUITE_P(
         ClickedFault{"load_balancer", "attempts=1 backends=2", "", "b1"}})),
     [](const auto& each) { return std::string(each.param.protocol); });
 
-TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
+TEST_P(MitigationsIn, AClickedFaultHaveTheMetricsOfPlainRuns)
 {
     const auto& [protocol, settings, load, victim, clients] = GetParam();
     const auto saved =
@@ -102,7 +102,7 @@ TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
     }
 }
 
-TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
+TEST(Mitigation, FreshSeedsAndCostsMatchHandwrittenScenarios)
 {
     const auto text = [](const std::string& settings, std::size_t seed, const char* fault) {
         return fmt::format("cluster raft {} seed={}\nat 1s load loop=open arrivals=even "
@@ -154,7 +154,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
     }
 }
 
-TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
+TEST(Mitigation, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster saga clients=20 clientPatience=300ms\nload loop=open "
@@ -166,7 +166,7 @@ TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
     EXPECT_EQ(found.untried.at(0).card.name, "mode") << "a choreography only lacks the victim";
 }
 
-TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
+TEST(Mitigation, LostWritesAreMeasuredIfTheyWereSeen)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
@@ -179,7 +179,7 @@ TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
     EXPECT_EQ(mitigationIn(found, "failoverTimeout"), nullptr) << "it only puts the loss off";
 }
 
-TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
+TEST(Mitigation, AShorterOutageIsNotBoughtWithLostWrites)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster replication clients=20\nload loop=open arrivals=even rate=20/s mix=put:1\nat "
@@ -190,7 +190,7 @@ TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
     EXPECT_EQ(async->drawback, Mitigation::Drawback::LostWrites);
 }
 
-TEST(Remedy, ARetryStormIsEnded)
+TEST(Mitigation, ARetryStormIsEnded)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster load_balancer release=0.5 backends=1 service=constant serviceTime=50ms "
@@ -207,7 +207,7 @@ TEST(Remedy, ARetryStormIsEnded)
     }
 }
 
-TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
+TEST(Mitigation, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
 {
     const auto run =
         session::RunPrefix::from(recorded("cluster raft\nat 1s pause follower for 500ms\nat 1100ms "
@@ -228,7 +228,7 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
     EXPECT_GT(leaders.size(), 1U);
 }
 
-TEST(Remedy, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
+TEST(Mitigation, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster partitioning tokens=6 clientTimeout=100ms clientPatience=200ms clients=20\n"
@@ -237,7 +237,7 @@ TEST(Remedy, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
     EXPECT_NE(mitigationIn(found, "nodes"), nullptr) << "each node owns fewer keys";
 }
 
-TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
+TEST(Mitigation, IsTheSmallestSufficientChangeToTheUsersScenario)
 {
     const std::string cluster = "# Mine\ncluster load_balancer service=constant serviceTime=20ms "
                                 "upstreamTimeout=40ms clients=9 clientPatience=300ms backends=";
@@ -255,7 +255,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
                 testing::HasSubstr("most of the impact remains in this run."));
 }
 
-TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
+TEST(Mitigation, StartingOnlyAfterTheFaultIsNoHelp)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster raft nodes=3 clients=9 clientTimeout=50ms electionTimeoutLow=300ms "

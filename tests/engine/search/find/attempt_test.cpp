@@ -8,7 +8,7 @@ namespace {
 
 // A voter that was paused answers many rounds of heartbeats at once, just when the leader has a new
 // entry. Searches found these runs.
-TEST(Trial, LateHeartbeatsAccuseNoLeader)
+TEST(DraftAttempt, LateHeartbeatsAreNotBlamedOnTheLeader)
 {
     const auto trial = runUntilViolation(planOf("cluster raft nodes=3 clients=3 seed=62\n"
                                                 "load rate=300/s keys=2 mix=\"put:1 get:1\"\n"
@@ -29,7 +29,7 @@ TEST(Trial, LateHeartbeatsAccuseNoLeader)
     EXPECT_FALSE(alone.violation) << alone.violation->details;
 }
 
-TEST(Trial, NamesTheLineWhoseActCannotBeDone)
+TEST(DraftAttempt, NamesTheLineWhoseActionCannotBeApplied)
 {
     const auto trial =
         runUntilViolation(planOf("cluster raft nodes=3\nrun 10ms\nrestart n1\nrun 1s\n"));

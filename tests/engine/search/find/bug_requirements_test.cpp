@@ -23,7 +23,7 @@ BugRequirements needsOf(const std::string& scenario, SearchGoal goal = {})
     return search(planOf(scenario), goal).value().needs;
 }
 
-TEST(MistakeNeeds, WrittenSettingsWin)
+TEST(BugRequirements, ExplicitSettingsTakePrecedence)
 {
     EXPECT_EQ(addedTo("raft mistake=countsUnwritten"), "grouped=true nodes=3");
     EXPECT_EQ(addedTo("raft mistake=countsUnwritten", BugSettings::Necessary), "grouped=true");
@@ -34,7 +34,7 @@ TEST(MistakeNeeds, WrittenSettingsWin)
     EXPECT_EQ(addedTo("raft"), "");
 }
 
-TEST(MistakeNeeds, SayWhyAMistakeCannotAct)
+TEST(BugRequirements, SayWhyAnInjectedBugCannotTakeEffect)
 {
     const auto why = [](const std::string& cluster) {
         return whyBugCannotTrigger(*planOf("cluster " + cluster)).value_or("");
@@ -49,7 +49,7 @@ TEST(MistakeNeeds, SayWhyAMistakeCannotAct)
     EXPECT_EQ(why("raft mistake=forgetsVote"), "") << "helpful settings are not needed";
 }
 
-TEST(MistakeNeeds, EveryCardNamesWhatExists)
+TEST(BugRequirements, EveryCardNamesWhatExists)
 {
     for (const auto* protocol : node::catalog()) {
         const auto& card = protocol->card();
@@ -69,7 +69,7 @@ TEST(MistakeNeeds, EveryCardNamesWhatExists)
     }
 }
 
-TEST(MistakeNeeds, ASearchAddsFaultsUnlessAPersonHasChosen)
+TEST(BugRequirements, ASearchAddsFaultsUnlessTheUserHasChosenSome)
 {
     const std::string scenario = "cluster raft mistake=heartbeatsWithoutDisk\n";
     EXPECT_THAT(needsOf(scenario).faults, ElementsAre("disks"));
@@ -80,14 +80,14 @@ TEST(MistakeNeeds, ASearchAddsFaultsUnlessAPersonHasChosen)
     }
 }
 
-TEST(MistakeNeeds, ASearchAddsRequestsUnlessAPersonHasChosen)
+TEST(BugRequirements, ASearchAddsRequestsUnlessTheUserHasChosenSome)
 {
     const std::string scenario = "cluster raft mistake=changesMembersTooEarly\n";
     EXPECT_THAT(needsOf(scenario).requests, ElementsAre("removeServer"));
     EXPECT_THAT(needsOf(scenario, {.requests = {"put"}}).requests, IsEmpty());
 }
 
-TEST(MistakeNeeds, ASearchKeepsTheLinesAndTheQuestionWorking)
+TEST(BugRequirements, ASearchKeepsTheLinesAndTheQuestionWorking)
 {
     const std::string cluster = "cluster raft mistake=countsUnwritten\n";
     EXPECT_EQ(needsOf(cluster).settings, "grouped=true nodes=3");

@@ -37,7 +37,7 @@ TEST(Exploration, CountsTheStatesOfThePublishedModel)
     }
 }
 
-TEST(Exploration, NeverSaysNoneUnlessItHasSeenAndComparedAll)
+TEST(Exploration, IsCompleteOnlyAfterSeeingAndComparingAllStates)
 {
     auto goal = wholeSpace();
     const auto opaque = search(model::planWith("opaque=true"), goal).value().coverage;
@@ -92,7 +92,7 @@ std::set<std::uint64_t> endsOf(const StateSpace& space, bool reduced)
     return ends;
 }
 
-TEST(Exploration, TakingTurnsKeepsAllEnds)
+TEST(Exploration, TakingTurnsKeepsAllFinalStates)
 {
     auto goal = wholeSpace();
     goal.budget.lost = 1;
@@ -157,7 +157,7 @@ TEST(Exploration, MovesAsTheSimulatorDoes)
     }
 }
 
-TEST(Exploration, FindsWhatNeedsOneFaultAndNothingWithout)
+TEST(Exploration, FindsAViolationThatNeedsOneFaultAndNoneWithoutIt)
 {
     const std::string text =
         "cluster raft nodes=2 mistake=forgetsClients\nat 400ms request put x 1\n";
@@ -215,7 +215,7 @@ TEST(Exploration, SaysWhatOnlyTheRandomSearchCanDo)
     EXPECT_THAT(refusal("", "kind == crash"), testing::HasSubstr("a query about events"));
 }
 
-TEST(Trial, AnswersWithVersionsAreNotCalledLinearizable)
+TEST(RunUntilViolation, AHistoryThatCannotBeCheckedIsNotAViolation)
 {
     const auto plan = planOf("cluster replication strategy=quorum\nrequest get x\nuntil "
                              "replied\nexpect history linearizable");

@@ -21,11 +21,11 @@ std::vector<std::string> clustersWithMistakes()
     return clusters;
 }
 
-class KnownMistake : public testing::TestWithParam<std::string>
+class EachInjectedBug : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(OfAllProtocols, KnownMistake,
+INSTANTIATE_TEST_SUITE_P(OfAllProtocols, EachInjectedBug,
                          testing::ValuesIn(test::sampleOf(clustersWithMistakes())),
                          [](const auto& each) {
                              const auto& text = each.param;
@@ -33,7 +33,7 @@ INSTANTIATE_TEST_SUITE_P(OfAllProtocols, KnownMistake,
                                  + text.substr(text.find('=') + 1);
                          });
 
-TEST_P(KnownMistake, IsFoundFromItsNameAlone)
+TEST_P(EachInjectedBug, IsFoundFromItsNameAlone)
 {
     const SearchGoal goal{.steps = 20'000'000, .shrinks = false, .threads = 1};
     const auto findings = search(planOf("cluster " + GetParam() + "\n"), goal).value();

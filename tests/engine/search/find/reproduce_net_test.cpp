@@ -9,7 +9,7 @@
 namespace lightcone::search::find {
 namespace {
 
-TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
+TEST(Reproduce, ShrinksALiveRunThatWasContinuedAsASimulation)
 {
     session::Nodes nodes({"raft", {{"nodes", "3"}, {"mistake", "forgetsClients"}}, true});
     const auto run = connect(nodes.plan(), {}).value();

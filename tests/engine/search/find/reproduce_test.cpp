@@ -24,7 +24,7 @@ const std::string deposedLeaderReads =
     "1s\n"
     "request put x 1\nuntil replied\nrequest get x from c2 to n2\nrun 50ms\n";
 
-TEST(Reenact, FindsASeedWithWhichTheSameActsFail)
+TEST(Reproduce, FindsASeedWithWhichTheSameActionsFail)
 {
     const auto lesson = reenacted(deposedLeaderReads).value();
     EXPECT_EQ(lesson.violation.what, "fresh reads");
@@ -36,7 +36,7 @@ TEST(Reenact, FindsASeedWithWhichTheSameActsFail)
         << "long pauses are shortened";
 }
 
-TEST(Reenact, SearchesForFaultsThatNoActShows)
+TEST(Reproduce, SearchesForFaultsThatNoActionShows)
 {
     const auto lesson = reenacted("cluster raft nodes=3 mistake=forgetsClients loss=30%\n"
                                   "load mix=put rate=10/s\nrun 10s\n")
@@ -46,7 +46,7 @@ TEST(Reenact, SearchesForFaultsThatNoActShows)
     EXPECT_THAT(lesson.scenario, Not(HasSubstr("loss=")));
 }
 
-TEST(Reenact, ShrinksAHistoryThatIsNotLinearizable)
+TEST(Reproduce, ShrinksAHistoryThatIsNotLinearizable)
 {
     const auto lesson = reenacted("cluster replication acknowledge=async reads=any clients=2\n"
                                   "run 1s\nrequest put x 1\nuntil replied\nrun 100ms\n"
@@ -57,7 +57,7 @@ TEST(Reenact, ShrinksAHistoryThatIsNotLinearizable)
     EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
 }
 
-TEST(Reenact, SaysWhyThereIsNoLesson)
+TEST(Reproduce, SaysWhyThereIsNoLesson)
 {
     EXPECT_THAT(reenacted("cluster raft nodes=3\nrequest put x 1\nrun 1s\n").error().message,
                 HasSubstr("does not fail"));

@@ -19,12 +19,12 @@ struct Known
     std::string cluster;
 };
 
-class FindMistake : public testing::TestWithParam<Known>
+class FindInjectedBug : public testing::TestWithParam<Known>
 {
 };
 
 INSTANTIATE_TEST_SUITE_P(
-    OfSeveralProtocols, FindMistake,
+    OfSeveralProtocols, FindInjectedBug,
     testing::ValuesIn(test::sampleOf(std::vector{
         Known{"raft", "raft nodes=3 mistake=acknowledgesBeforeDurable"},
         Known{"raftClients", "raft nodes=3 mistake=forgetsClients"},
@@ -38,7 +38,7 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& each) { return each.param.name; });
 
 // The scenario that the search finds fails when it is run. None of its lines can be left out.
-TEST_P(FindMistake, IsFoundAndShrunk)
+TEST_P(FindInjectedBug, IsFoundAndShrunk)
 {
     const auto plan = planOf("cluster " + GetParam().cluster + "\n");
     SearchGoal goal;
@@ -173,7 +173,7 @@ bool reaches(const std::string& scenario, const std::string& question)
     return !search(planOf(scenario), goal).value().list.empty();
 }
 
-TEST(Search, StartsTheSagasOfAnOwnScript)
+TEST(Search, StartsTheSagasOfACustomScript)
 {
     const std::string cluster = "cluster saga script=\"service bank in=0 out=0 "
                                 "saga deposit step a on bank: add in 1 pivot "
@@ -185,7 +185,7 @@ TEST(Search, StartsTheSagasOfAnOwnScript)
                         "bank.data.out == 2"));
 }
 
-TEST(Search, AddsALoadThatStartsAnOwnSaga)
+TEST(Search, AddsALoadThatStartsACustomSaga)
 {
     SearchGoal goal;
     goal.question = "bank.data.in == 10";
@@ -217,7 +217,7 @@ TEST(Search, FindsFigure8)
     EXPECT_FALSE(runUntilViolation(preparePlan(scenario, {{"mistake", "none"}}).value()).violation);
 }
 
-TEST(Search, JudgesRecoveryOnlyAfterRepairs)
+TEST(Search, ChecksRecoveryOnlyAfterRepairs)
 {
     const auto plan = planOf("cluster raft nodes=3\n");
     SearchGoal goal;
@@ -262,7 +262,7 @@ at 1.3s expect n2.votedFor == n1 and n2.term == 5
     EXPECT_TRUE(run->failures().empty());
 }
 
-TEST(Search, PicksOnlyActsThatAScenarioCanSay)
+TEST(Search, PicksOnlyActionsThatAScenarioCanExpress)
 {
     const auto plan = planOf("cluster raft nodes=3 spares=1\n");
     const ActPicker picker(RequestGenerator::make(plan, {}).value());

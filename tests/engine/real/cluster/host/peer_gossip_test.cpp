@@ -12,7 +12,7 @@ using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
 /// n1 has a new disk, n2 is its witness, and n3 may be a candidate.
-class NewsOfADisk : public ::testing::Test
+class PeerGossipTest : public ::testing::Test
 {
 protected:
     static Hello helloOf(NodeId from, std::int64_t replaced)
@@ -28,7 +28,7 @@ protected:
     PeerGossip candidate{n3, 0, {}, {}};
 };
 
-TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
+TEST_F(PeerGossipTest, APeerBecomesAWitnessOnlyAfterItStoresTheUpdate)
 {
     ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
     EXPECT_THAT(fresh.distrusted(), ElementsAre(::testing::Pair(n2, Host::Distrust::Votes)));
@@ -41,7 +41,7 @@ TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
     EXPECT_FALSE(fresh.isUninformed(n2));
 }
 
-TEST_F(NewsOfADisk, IsPassedOnAndSilencesTheOldDisk)
+TEST_F(PeerGossipTest, AnUpdateIsForwardedAndTheOldDiskIsDistrusted)
 {
     candidate.onPeerConnected(helloOf(n1, 0));
     witness.onPeerConnected(helloOf(n1, 7));
@@ -52,7 +52,7 @@ TEST_F(NewsOfADisk, IsPassedOnAndSilencesTheOldDisk)
     EXPECT_THAT(candidate.distrusted(), IsEmpty());
 }
 
-TEST_F(NewsOfADisk, DoesNotReachAnEarlierRelease)
+TEST_F(PeerGossipTest, AnUpdateDoesNotReachAnEarlierRelease)
 {
     const auto digests = describe::toBytes(Digests{1, {{4, 1, 99}}});
     for (const auto& earlier : {Bytes(), digests}) {
@@ -65,7 +65,7 @@ TEST_F(NewsOfADisk, DoesNotReachAnEarlierRelease)
     }
 }
 
-TEST_F(NewsOfADisk, IsRefusedIfItIsCutShort)
+TEST_F(PeerGossipTest, ATruncatedUpdateIsRefused)
 {
     const auto whole = fresh.appendTo({});
     for (auto size = describe::toBytes(Digests{0}).size() + 1; size < whole.size(); ++size) {

@@ -232,12 +232,12 @@ void runWatched(std::string_view protocol, const std::vector<std::string>& reque
     }
 }
 
-TEST(LiveWorldSeeds, RepeatedRunEqualsTheRealOne)
+TEST(ClusterMirrorSeeds, RepeatedRunEqualsTheRealOne)
 {
     runWatched("raft nodes=3", {"put x {}"}, 150);
 }
 
-TEST(LiveWorldSeeds, AtOnceMessagesToo)
+TEST(ClusterMirrorSeeds, MirrorsARunWithGroupedMessages)
 {
     runWatched("raft nodes=3 grouped=true", {"put x {}"}, 100);
 }
@@ -281,7 +281,7 @@ TEST_P(OtherProtocols, ReportNoFalseViolationsWithMissingInputs)
     runWatched(GetParam().plan, GetParam().requests, GetParam().seeds);
 }
 
-TEST(LiveWorldSeeds, FiveNodesToo)
+TEST(ClusterMirrorSeeds, MirrorsARunOfFiveNodes)
 {
     runWatched("raft nodes=5", {"put y {}"}, 60);
 }

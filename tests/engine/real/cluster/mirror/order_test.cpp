@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 using trace::Kind;
 
-class WrongClock : public WatchedRaft, public ::testing::WithParamInterface<int>
+class ClockSkewTest : public WatchedRaft, public ::testing::WithParamInterface<int>
 {
 protected:
     /// n1, n2 and n3 start two seconds after each other.
@@ -44,7 +44,7 @@ protected:
     }
 };
 
-TEST_F(WatchedRaft, AnExplorerThatStandsStillInventsNoPause)
+TEST_F(WatchedRaft, APausedExplorerReportsNoFalseNodePause)
 {
     bootAll();
     watch(2s);
@@ -76,18 +76,18 @@ TEST(InputMerge, SaysHowFarItIsBehind)
     EXPECT_FALSE(merge.hasCaughtUp());
 }
 
-TEST_P(WrongClock, IsPutRightFromTheFirstEvent)
+TEST_P(ClockSkewTest, IsCorrectedFromTheFirstEvent)
 {
     expectTrueTimes();
 }
 
-TEST_P(WrongClock, IsPutRightWithoutAnyMessage)
+TEST_P(ClockSkewTest, IsCorrectedWithoutAnyMessage)
 {
     cluster.loss = 1;
     expectTrueTimes();
 }
 
-INSTANTIATE_TEST_SUITE_P(Minutes, WrongClock, ::testing::Values(-30, 30));
+INSTANTIATE_TEST_SUITE_P(Minutes, ClockSkewTest, ::testing::Values(-30, 30));
 
 TEST_F(WatchedRaft, AClockThatWasSetForwardLeavesNoGap)
 {

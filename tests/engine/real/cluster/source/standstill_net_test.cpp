@@ -24,7 +24,7 @@ void runLoopFor(boost::asio::io_context& io, std::chrono::milliseconds time)
         io, [] { return false; }, time);
 }
 
-TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
+TEST(ProcessPauses, ReachTheTraceWithTheRequestThatWaited)
 {
     session::Nodes nodes({"raft", {{"nodes", "1"}}, false, [](DaemonPlan& plan) {
                               plan.minStandstill = DaemonPlan().minStandstill;
@@ -77,7 +77,7 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
     }));
 }
 
-TEST(Standstills, CountForTheExplorersOwnRequests)
+TEST(ProcessPauses, CountForTheExplorersOwnRequests)
 {
     session::Nodes nodes({"raft", {{"nodes", "1"}}, false, [](DaemonPlan& plan) {
                               plan.minStandstill = DaemonPlan().minStandstill;
@@ -108,7 +108,7 @@ TEST(Standstills, CountForTheExplorersOwnRequests)
     }));
 }
 
-TEST(Standstills, LeaveTheSameOutcomesInTheTraceAsInTheClientsLog)
+TEST(ProcessPauses, LeaveTheSameOutcomesInTheTraceAsInTheClientsLog)
 {
     session::Nodes nodes({"raft", {{"nodes", "1"}}, false, [](DaemonPlan& plan) {
                               plan.minStandstill = DaemonPlan().minStandstill;
@@ -163,7 +163,7 @@ TEST(Standstills, LeaveTheSameOutcomesInTheTraceAsInTheClientsLog)
     EXPECT_EQ(traced, logged);
 }
 
-TEST(OlderExplorers, AreWelcomedAsByTheirReleaseIfTheNodeTakesItsSteps)
+TEST(OlderExplorers, GetTheWelcomeOfTheirReleaseFromANodeSetToThatRelease)
 {
     boost::asio::io_context io;
     testing::Loopback nodes(io, {"raft", {{"nodes", "1"}, {"release", "0.5"}}});
@@ -240,7 +240,7 @@ TEST_F(InjectedPauses, LoseNoMessagesEvenOfASenderThatHasGone)
         << host(2).counters().messages;
 }
 
-TEST_F(InjectedPauses, AgeTheRequestOfAClientThatTellsNoTimes)
+TEST_F(InjectedPauses, AgeTheRequestOfAClientThatSendsNoTimestamps)
 {
     testing::AskingClient client(io, test::puppet::protocol());
     client.ask(nodes.members[1].peer, "do \"reply late\"", 1ms);

@@ -28,7 +28,7 @@ TEST(FreePacer, PausesOnlyItsOwnThreadAfterEachPortion)
     EXPECT_EQ(pauses, 2);
 }
 
-TEST(Discarder, FreesOnAnotherThreadWhileTheCallerGoesOn)
+TEST(BackgroundDeleter, FreesOnAnotherThreadWhileTheCallerGoesOn)
 {
     std::promise<void> wentOn;
     const auto going = wentOn.get_future();
@@ -44,7 +44,7 @@ TEST(Discarder, FreesOnAnotherThreadWhileTheCallerGoesOn)
     EXPECT_NE(freed.get(), std::this_thread::get_id());
 }
 
-TEST(Discarder, FreesEverythingBeforeItEnds)
+TEST(BackgroundDeleter, FreesEverythingBeforeItEnds)
 {
     int freed = 0;
     {

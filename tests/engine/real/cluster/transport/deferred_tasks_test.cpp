@@ -11,7 +11,7 @@
 namespace lightcone::real::cluster {
 namespace {
 
-TEST(Turn, TasksFollowTheHandlersThatAreReady)
+TEST(DeferredTasks, RunAfterTheHandlersThatAreReady)
 {
     boost::asio::io_context io(1);
     const auto turn = DeferredTasks::forExecutor(io.get_executor());
@@ -29,7 +29,7 @@ TEST(Turn, TasksFollowTheHandlersThatAreReady)
     EXPECT_EQ(order, "read read send commit ");
 }
 
-TEST(Turn, FinishesAtOnceAndKeepsTheOrder)
+TEST(DeferredTasks, CanBeFinishedAtOnceAndKeepTheirOrder)
 {
     boost::asio::io_context io(1);
     const auto turn = DeferredTasks::forExecutor(io.get_executor());
@@ -47,7 +47,7 @@ TEST(Turn, FinishesAtOnceAndKeepsTheOrder)
     EXPECT_EQ(order, "read older send commit ") << "each task runs once";
 }
 
-TEST(Turn, TasksWithoutAnEndLetOtherHandlersRun)
+TEST(DeferredTasks, AnEndlessChainOfTasksLetsOtherHandlersRun)
 {
     boost::asio::io_context io(1);
     const auto turn = DeferredTasks::forExecutor(io.get_executor());
@@ -63,7 +63,7 @@ TEST(Turn, TasksWithoutAnEndLetOtherHandlersRun)
     EXPECT_EQ(left, 0);
 }
 
-TEST(Turn, ReleasesItsTasksWithTheContext)
+TEST(DeferredTasks, AreReleasedWithTheContext)
 {
     const auto held = std::make_shared<int>();
     std::shared_ptr<DeferredTasks> turn;

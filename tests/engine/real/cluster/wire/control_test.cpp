@@ -523,7 +523,7 @@ TEST(ControlPort, FaultsNeedTheConfigurationsPermission)
               "expected a node of this cluster");
 }
 
-TEST(ControlPort, AnOperatorsRequestIsAnsweredEvenLate)
+TEST(ControlPort, AnOperatorsRequestGetsEvenALateResponse)
 {
     FakeNode node;
     std::optional<ControlPort> port(std::in_place, node);
@@ -545,7 +545,7 @@ TEST(ControlPort, AnOperatorsRequestIsAnsweredEvenLate)
     EXPECT_EQ(visit.connection->all<RequestReply>().size(), 1u);
 }
 
-TEST(ControlPort, AnswersStateAndConfiguration)
+TEST(ControlPort, RespondsWithStateAndConfiguration)
 {
     FakeNode node;
     node.happen(3);
@@ -590,7 +590,7 @@ TEST(ControlPort, SaysWhyItCloses)
     EXPECT_EQ(visit.connection->closed, "the node stops");
 }
 
-TEST(ControlWords, AreReadBackCompletelyOrRejected)
+TEST(ControlMessages, AreReadBackCompletelyOrRejected)
 {
     const std::vector<NodeMessage> words{
         Terms{"p", "", "why"},    CheckpointPart{1, true, "b"}, InputsMissing{1, 2, true, "why"},

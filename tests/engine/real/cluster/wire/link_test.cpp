@@ -165,7 +165,7 @@ Bytes frameOf(FrameKind kind, BytesView body)
     return out;
 }
 
-TEST(Link, GreetsAndCarriesFramesBothWaysInOrder)
+TEST(LinkStateMachine, GreetsAndCarriesFramesBothWaysInOrder)
 {
     for (const std::size_t piece : {1U, 3U, 100U, 1'000'000U}) {
         Pair pair({}, piece);
@@ -185,7 +185,7 @@ TEST(Link, GreetsAndCarriesFramesBothWaysInOrder)
     }
 }
 
-TEST(Link, AnyFailureEndsBothSidesAndLosesOnlyTheEnd)
+TEST(LinkStateMachine, AnyFailureEndsBothSidesAndLosesOnlyTheEnd)
 {
     const auto run = [](std::optional<std::size_t> failing, std::size_t& operations) {
         Pair pair({}, 50);
@@ -226,7 +226,7 @@ TEST(Link, AnyFailureEndsBothSidesAndLosesOnlyTheEnd)
     EXPECT_GT(lost, all / 2);
 }
 
-TEST(Link, RejectionArrivesWithItsReason)
+TEST(LinkStateMachine, RejectionArrivesWithItsReason)
 {
     Pair pair;
     pair.rejecting = Rejected{Rejection::Cluster, "this is cluster 'a', not 'b'"};
@@ -238,7 +238,7 @@ TEST(Link, RejectionArrivesWithItsReason)
     EXPECT_TRUE(pair.accepter.ended->rejected);
 }
 
-TEST(Link, GoodbyeArrivesAfterAllEarlierFrames)
+TEST(LinkStateMachine, GoodbyeArrivesAfterAllEarlierFrames)
 {
     Pair pair;
     pair.settle();
@@ -252,7 +252,7 @@ TEST(Link, GoodbyeArrivesAfterAllEarlierFrames)
     EXPECT_EQ(pair.accepter.ended->why, "SIGTERM");
 }
 
-TEST(Link, AgreesOnAVersionOrGivesTheReason)
+TEST(LinkStateMachine, AgreesOnAVersionOrGivesTheReason)
 {
     LinkStateMachine newer = LinkStateMachine::accepted({}, {});
     auto hello = helloOf();
@@ -273,7 +273,7 @@ TEST(Link, AgreesOnAVersionOrGivesTheReason)
     EXPECT_THAT(rejected->reason, HasSubstr("speaks versions 6 to 10 of the wire"));
 }
 
-TEST(Link, FramesAreShortBeforeTheGreeting)
+TEST(LinkStateMachine, FramesAreShortBeforeTheGreeting)
 {
     LinkStateMachine link = LinkStateMachine::accepted({}, {});
     EXPECT_FALSE(say(link, {}, frameOf(FrameKind::Hello, Bytes(1024, 'x')).substr(0, 4)));
@@ -281,7 +281,7 @@ TEST(Link, FramesAreShortBeforeTheGreeting)
     EXPECT_THAT(std::string(link.toWrite()), HasSubstr("at most 1024 bytes, found one of 1025"));
 }
 
-TEST(Link, OnlyAHelloBegins)
+TEST(LinkStateMachine, TheFirstFrameMustBeAHello)
 {
     for (const auto& first :
          {frameOf(FrameKind::Message, "x"), frameOf(FrameKind::Ping, {}),
@@ -293,7 +293,7 @@ TEST(Link, OnlyAHelloBegins)
     }
 }
 
-TEST(Link, GreetingHasATimeout)
+TEST(LinkStateMachine, GreetingHasATimeout)
 {
     LinkSettings settings;
     settings.greetingTimeout = 5s;
@@ -310,7 +310,7 @@ TEST(Link, GreetingHasATimeout)
     EXPECT_EQ(std::get<LinkEnded>(*event).why, "no greeting within 5 s");
 }
 
-TEST(Link, OnlyThePongToAChallengeAnswersIt)
+TEST(LinkStateMachine, OnlyThePongToAChallengeAnswersIt)
 {
     auto link = LinkStateMachine::dialed({}, {}, helloOf());
     (void)say(link, {}, frameOf(FrameKind::Welcome, toBody(Welcome{})));
@@ -328,7 +328,7 @@ TEST(Link, OnlyThePongToAChallengeAnswersIt)
     EXPECT_FALSE(link.isChallengeAnswered());
 }
 
-TEST(Link, PingsAfterIdleTimeAndThenEnds)
+TEST(LinkStateMachine, PingsAfterIdleTimeAndThenEnds)
 {
     LinkSettings settings;
     settings.pingInterval = 2s;
@@ -356,7 +356,7 @@ TEST(Link, PingsAfterIdleTimeAndThenEnds)
     EXPECT_EQ(std::get<LinkEnded>(*event).why, "silent for 8 s");
 }
 
-TEST(Link, ItsRoundTripIsTheShortestOfTheLastThree)
+TEST(LinkStateMachine, ItsRoundTripIsTheShortestOfTheLastThree)
 {
     LinkStateMachine link = LinkStateMachine::dialed({}, {}, helloOf());
     EXPECT_EQ(link.roundTrip(), 0ms);
@@ -371,7 +371,7 @@ TEST(Link, ItsRoundTripIsTheShortestOfTheLastThree)
     EXPECT_EQ(link.roundTrip(), 250ms) << "nobody has asked for that Pong";
 }
 
-TEST(Link, IdleTimeDoesNotCountWhileReadingIsSuspended)
+TEST(LinkStateMachine, IdleTimeDoesNotCountWhileReadingIsSuspended)
 {
     Pair pair;
     pair.settle();
@@ -384,7 +384,7 @@ TEST(Link, IdleTimeDoesNotCountWhileReadingIsSuspended)
     EXPECT_GT(*link.due(), Instant(1h));
 }
 
-TEST(Link, KeepsTheOtherSideWaitingWhileReadingIsSuspended)
+TEST(LinkStateMachine, KeepsTheOtherSideWaitingWhileReadingIsSuspended)
 {
     Pair pair;
     pair.settle();
@@ -398,7 +398,7 @@ TEST(Link, KeepsTheOtherSideWaitingWhileReadingIsSuspended)
     EXPECT_EQ(pair.dialer.link.phase(), LinkStateMachine::Phase::Open);
 }
 
-TEST(Link, FullQueueRejectsFrames)
+TEST(LinkStateMachine, FullQueueRejectsFrames)
 {
     LinkSettings settings;
     settings.maxQueuedBytes = 1000;
@@ -415,7 +415,7 @@ TEST(Link, FullQueueRejectsFrames)
     EXPECT_TRUE(pair.dialer.link.send(FrameKind::Message, "more", {}));
 }
 
-TEST(Link, RejectsFramesThatAreTooLong)
+TEST(LinkStateMachine, RejectsFramesThatAreTooLong)
 {
     LinkSettings settings;
     settings.maxFrameBytes = 100;
@@ -427,7 +427,7 @@ TEST(Link, RejectsFramesThatAreTooLong)
     EXPECT_EQ(pair.accepter.heard.size(), 1u);
 }
 
-TEST(Link, SmallFramesLeaveTogether)
+TEST(LinkStateMachine, SmallFramesLeaveTogether)
 {
     Pair pair;
     pair.settle();
@@ -437,7 +437,7 @@ TEST(Link, SmallFramesLeaveTogether)
     EXPECT_EQ(pair.dialer.link.toWrite().size(), 100 * (frameHeadBytes + 5));
 }
 
-TEST(Link, ASecondGreetingEndsIt)
+TEST(LinkStateMachine, ASecondGreetingEndsIt)
 {
     Pair pair;
     pair.settle();
@@ -445,7 +445,7 @@ TEST(Link, ASecondGreetingEndsIt)
     EXPECT_EQ(pair.accepter.link.phase(), LinkStateMachine::Phase::Closing);
 }
 
-TEST(Link, ReasonsAreShortAndPrintable)
+TEST(LinkStateMachine, ReasonsAreShortAndPrintable)
 {
     Pair pair;
     pair.rejecting = Rejected{Rejection::Busy, "a\nb\x1b[31m" + std::string(5000, 'x')};
@@ -455,7 +455,7 @@ TEST(Link, ReasonsAreShortAndPrintable)
     EXPECT_EQ(pair.dialer.ended->why.find_first_of("\n\x1b"), std::string::npos);
 }
 
-TEST(Redial, PausesGrowToALimitWithJitter)
+TEST(RedialBackoff, PausesGrowToALimitWithJitter)
 {
     RedialBackoff redial({20ms, 1s, 5s});
     Dice dice(1);

@@ -101,7 +101,7 @@ class OtherClientsOfEtcd : public OtherClients, public testing::WithParamInterfa
 {
 };
 
-TEST_P(OtherClientsOfEtcd, ChangeItsStoreAndGetItNoAccusation)
+TEST_P(OtherClientsOfEtcd, ChangeItsStoreWithoutCausingAViolation)
 {
     ASSERT_NO_FATAL_FAILURE(start(GetParam().cluster));
     request("put x 1");
@@ -120,7 +120,7 @@ TEST_P(OtherClientsOfEtcd, ChangeItsStoreAndGetItNoAccusation)
 
 // In base64, x is eA==, y is eQ==, and 1 is MQ==.
 INSTANTIATE_TEST_SUITE_P(
-    ByHand, OtherClientsOfEtcd,
+    ManualWrites, OtherClientsOfEtcd,
     testing::Values(HandWrite{"Delete",
                               "etcd",
                               {{"kv/deleterange", R"({"key":"eA=="})"}},
@@ -169,7 +169,7 @@ TEST_F(OtherClients, LeaveEtcdsOldestKeysOnTheBoardOrItsStoreUnknown)
     sees("n1.store == none and n1.age == 0s");
 }
 
-TEST_F(OtherClients, GetRedisNoAccusation)
+TEST_F(OtherClients, CauseNoViolationInRedis)
 {
     for (const auto& words : std::vector<std::vector<std::string_view>>{
              {"DEL", "x"}, {"SET", "x", "1"}, {"FLUSHALL"}, {"RENAME", "x", "y"}}) {

@@ -11,10 +11,10 @@ using analysis::checkers::VerdictStatus;
 using trace::Kind;
 
 /// Event i happens at second i.
-class RedisLedger : public testing::Test
+class RedisWriteTrackerTest : public testing::Test
 {
 protected:
-    RedisLedger() { begin({}); }
+    RedisWriteTrackerTest() { begin({}); }
 
     void begin(const Parameters& parameters)
     {
@@ -86,7 +86,7 @@ private:
     std::uint64_t m_events = 0;
 };
 
-TEST_F(RedisLedger, TellsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
+TEST_F(RedisWriteTrackerTest, ReportsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
 {
     EXPECT_EQ(finding().status(), VerdictStatus::NotChecked);
     put(1, "2");
@@ -107,7 +107,7 @@ TEST_F(RedisLedger, TellsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
     EXPECT_THAT(finding().text, testing::ContainsRegex("^n1 acknowledged x=3 .*in this run: 2$"));
 }
 
-TEST_F(RedisLedger, FindsTheWritesOfAReplacedPrimaryWhenItsLastCopyGoes)
+TEST_F(RedisWriteTrackerTest, FindsTheWritesOfAReplacedPrimaryWhenItsLastCopyGoes)
 {
     promote(2);
     put(1, "2");
@@ -122,7 +122,7 @@ TEST_F(RedisLedger, FindsTheWritesOfAReplacedPrimaryWhenItsLastCopyGoes)
               "then n3 gave up the last copy for a snapshot of n2; writes lost with it: 1");
 }
 
-TEST_F(RedisLedger, AccusesNoWriteThatThePromotedReplicaHas)
+TEST_F(RedisWriteTrackerTest, ReportsNoLossOfAWriteThatThePromotedReplicaHas)
 {
     const auto early = ask(1, kv::Put{"x", "1"});
     copy(1, 2); // Both may reach the replica before the answer reaches the client.
@@ -138,7 +138,7 @@ TEST_F(RedisLedger, AccusesNoWriteThatThePromotedReplicaHas)
     EXPECT_EQ(finding().status(), VerdictStatus::Holds);
 }
 
-TEST_F(RedisLedger, DoesNotTakeAnOlderEqualWriteForTheLostOne)
+TEST_F(RedisWriteTrackerTest, DoesNotTakeAnOlderEqualWriteForTheLostOne)
 {
     put(1, "1");
     send(1, 2, ship("1"));
@@ -148,7 +148,7 @@ TEST_F(RedisLedger, DoesNotTakeAnOlderEqualWriteForTheLostOne)
     EXPECT_THAT(finding().text, testing::StartsWith("n1 acknowledged x=1 to c1 at 6 s"));
 }
 
-TEST_F(RedisLedger, AReadOfANewerValueProvesNothing)
+TEST_F(RedisWriteTrackerTest, AReadOfANewerValueProvesNothing)
 {
     put(1, "1");
     promote(2);
@@ -157,7 +157,7 @@ TEST_F(RedisLedger, AReadOfANewerValueProvesNothing)
     EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
 }
 
-TEST_F(RedisLedger, AReadAfterAnotherClientsWriteProvesNothing)
+TEST_F(RedisWriteTrackerTest, AReadAfterAnotherClientsWriteProvesNothing)
 {
     put(1, "1");
     promote(2);
@@ -166,7 +166,7 @@ TEST_F(RedisLedger, AReadAfterAnotherClientsWriteProvesNothing)
     EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
 }
 
-TEST_F(RedisLedger, TakesItsDoubtBackWhenAServerWithTheWriteIsPromoted)
+TEST_F(RedisWriteTrackerTest, ClearsASuspectedLossWhenAServerWithTheWriteIsPromoted)
 {
     put(1, "1");
     promote(2);
@@ -174,7 +174,7 @@ TEST_F(RedisLedger, TakesItsDoubtBackWhenAServerWithTheWriteIsPromoted)
     EXPECT_EQ(finding().status(), VerdictStatus::Holds);
 }
 
-TEST_F(RedisLedger, KnowsWhatACrashTakes)
+TEST_F(RedisWriteTrackerTest, KnowsWhichWritesACrashLoses)
 {
     put(1, "1");
     add({.node = NodeId(1), .kind = Kind::Crash});

@@ -18,13 +18,13 @@ struct MadeUpServer
     bool hangs = false;
 };
 
-class Surveyed : public testing::Test
+class DiscoveryTest : public testing::Test
 {
 protected:
     class MadeUpProbe final : public Probe
     {
     public:
-        MadeUpProbe(Surveyed& test, ConnectionConfig contact)
+        MadeUpProbe(DiscoveryTest& test, ConnectionConfig contact)
             : m_test(test)
             , m_contact(std::move(contact))
             , m_alarm(test.loop)
@@ -55,7 +55,7 @@ protected:
         }
 
     private:
-        Surveyed& m_test;
+        DiscoveryTest& m_test;
         ConnectionConfig m_contact;
         OneShotTimer m_alarm;
     };
@@ -124,7 +124,7 @@ protected:
     std::optional<Discovery> discovery;
 };
 
-TEST_F(Surveyed, OneAddressLeadsToAllMembers)
+TEST_F(DiscoveryTest, OneAddressLeadsToAllMembers)
 {
     makeThree();
     servers.erase("a");
@@ -134,7 +134,7 @@ TEST_F(Surveyed, OneAddressLeadsToAllMembers)
     EXPECT_EQ(count(PollResult::Kind::Unreachable, "n1"), 1U);
 }
 
-TEST_F(Surveyed, OnlyGivenAddressesAreAskedIfTheUserWants)
+TEST_F(DiscoveryTest, OnlyGivenAddressesAreAskedIfTheUserWants)
 {
     makeThree();
     plan.findsMembers = false;
@@ -144,7 +144,7 @@ TEST_F(Surveyed, OnlyGivenAddressesAreAskedIfTheUserWants)
     EXPECT_EQ(polls["c"], 0);
 }
 
-TEST_F(Surveyed, AReportedMemberIsNotAskedAndGetsOlderWithoutItsReporter)
+TEST_F(DiscoveryTest, AReportedMemberIsNotAskedAndGetsOlderWithoutItsReporter)
 {
     auto reported = at("b");
     reported.state = describe::toValue(2);
@@ -165,7 +165,7 @@ TEST_F(Surveyed, AReportedMemberIsNotAskedAndGetsOlderWithoutItsReporter)
     EXPECT_EQ(count(PollResult::Kind::Unreachable, "n2"), 0U);
 }
 
-TEST_F(Surveyed, AMemberThatHangsHoldsUpNobodyAndItsStateGetsOlder)
+TEST_F(DiscoveryTest, AMemberThatHangsBlocksNoOtherAndItsStateGetsStale)
 {
     makeThree();
     begin("a:1");
@@ -180,7 +180,7 @@ TEST_F(Surveyed, AMemberThatHangsHoldsUpNobodyAndItsStateGetsOlder)
     EXPECT_EQ(discovery->nodes()[1].state, session::LiveNode::State::Silent);
 }
 
-TEST_F(Surveyed, MembersJoinMoveAndLeave)
+TEST_F(DiscoveryTest, MembersJoinMoveAndLeave)
 {
     makeThree();
     begin("a:1");
@@ -201,7 +201,7 @@ TEST_F(Surveyed, MembersJoinMoveAndLeave)
     until([&] { return table() == "n1 a:1, n2 b:1, n3 c:1 (c is gone), n4 e:1"; });
 }
 
-TEST_F(Surveyed, AGivenAddressReplacesOneThatOnlyTheClusterReaches)
+TEST_F(DiscoveryTest, AGivenAddressReplacesOneThatOnlyTheClusterReaches)
 {
     servers["a"] = {"1", {at("inner1", "1"), at("inner2", "2")}};
     servers["b"] = {"2", servers["a"].others};
@@ -210,7 +210,7 @@ TEST_F(Surveyed, AGivenAddressReplacesOneThatOnlyTheClusterReaches)
     EXPECT_EQ(table(), "n1 a:1, n2 b:1");
 }
 
-TEST_F(Surveyed, TwoAddressesOfOneProcessAreOneMember)
+TEST_F(DiscoveryTest, TwoAddressesOfOneProcessAreOneMember)
 {
     servers["name"] = {"name", {at("b")}, "process"};
     servers["number"] = {"number", {at("b")}, "process"};
@@ -221,7 +221,7 @@ TEST_F(Surveyed, TwoAddressesOfOneProcessAreOneMember)
     EXPECT_LE(polls["number"], 2);
 }
 
-TEST_F(Surveyed, AReplacedMemberIsAnotherOne)
+TEST_F(DiscoveryTest, AReplacedMemberCountsAsANewMember)
 {
     makeThree();
     begin("a:1");
@@ -233,7 +233,7 @@ TEST_F(Surveyed, AReplacedMemberIsAnotherOne)
     EXPECT_EQ(table(), "n1 a:1, n2 b:1, n3 c:1 (another member answers at its address), n4 c:1");
 }
 
-TEST_F(Surveyed, EachMemberGetsThePasswordThatItTakesAndNoneGetsItWithoutTls)
+TEST_F(DiscoveryTest, EachMemberGetsThePasswordThatItTakesAndNoneGetsItWithoutTls)
 {
     makeThree();
     servers["a"].others.push_back(at("d"));
@@ -248,7 +248,7 @@ TEST_F(Surveyed, EachMemberGetsThePasswordThatItTakesAndNoneGetsItWithoutTls)
     }
 }
 
-TEST_F(Surveyed, AServerNameAsksForTls)
+TEST_F(DiscoveryTest, AServerNameImpliesTls)
 {
     makeThree();
     plan.serverName = "cluster";
@@ -257,7 +257,7 @@ TEST_F(Surveyed, AServerNameAsksForTls)
     EXPECT_NE(contacts["b"].tls, nullptr);
 }
 
-TEST_F(Surveyed, TheUserGoesWithThePasswordOfAnAddress)
+TEST_F(DiscoveryTest, TheUserGoesWithThePasswordOfAnAddress)
 {
     servers["a"] = {"a", {}, "", "sesame"};
     plan.credentials.user = "ann";
@@ -265,7 +265,7 @@ TEST_F(Surveyed, TheUserGoesWithThePasswordOfAnAddress)
     EXPECT_EQ(contacts["a"].user, "ann");
 }
 
-TEST_F(Surveyed, AMemberThatBeginsToWantThePasswordGetsIt)
+TEST_F(DiscoveryTest, AMemberThatBeginsToRequireThePasswordGetsIt)
 {
     servers["a"] = {"a"};
     plan.credentials.password = "sesame";
@@ -275,7 +275,7 @@ TEST_F(Surveyed, AMemberThatBeginsToWantThePasswordGetsIt)
     EXPECT_EQ(table(), "n1 a:1");
 }
 
-TEST_F(Surveyed, AServerCannotNameMembersWithoutEnd)
+TEST_F(DiscoveryTest, TheNumberOfMembersThatAServerReportsIsLimited)
 {
     servers["a"] = {"a"};
     for (int i = 0; i < 5000; ++i) {

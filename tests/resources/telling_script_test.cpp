@@ -15,14 +15,14 @@ namespace {
 using std::chrono::minutes;
 using std::chrono::seconds;
 
-class ReportedLesson : public testing::TestWithParam<std::string>
+class NarratedLesson : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Shipped, ReportedLesson, testing::ValuesIn(lessonNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, NarratedLesson, testing::ValuesIn(lessonNames()),
                          [](const auto& each) { return testName(each.param); });
 
-TEST_P(ReportedLesson, HasAGoodPace)
+TEST_P(NarratedLesson, HasAGoodPace)
 {
     const auto recording = performScenario(GetParam());
     const auto file = scenarioFolder() / (GetParam() + ".scenario");
@@ -43,7 +43,7 @@ TEST_P(ReportedLesson, HasAGoodPace)
     }
 }
 
-TEST(ToldLessons, AnEventDecidesEachQuestion)
+TEST(NarratedLessons, AnEventDecidesEachQuestion)
 {
     std::string missing;
     for (const auto& name : lessonNames()) {

@@ -30,18 +30,18 @@ std::string sentences(const std::vector<Finding>& findings)
     return all;
 }
 
-class Broken : public testing::TestWithParam<Sample>
+class ViolatingSample : public testing::TestWithParam<Sample>
 {
 };
 
-TEST_P(Broken, IsFoundOnce)
+TEST_P(ViolatingSample, GivesExactlyOneFinding)
 {
     const auto findings = checkAll(parseSource(GetParam().path, GetParam().text));
     EXPECT_EQ(findings.size(), 1U) << sentences(findings);
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    Layers, Broken,
+    Layers, ViolatingSample,
     testing::Values(
         Sample{"engine/core/a.cpp", "#include \"engine/describe/text.h\"\n"},
         Sample{"engine/trace/a.cpp", "#include \"engine/sim/simulation.h\"\n"},
@@ -79,7 +79,7 @@ INSTANTIATE_TEST_SUITE_P(
                "#include \"engine/protocols/raft/raft.h\"\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
-    Sources, Broken,
+    Sources, ViolatingSample,
     testing::Values(
         Sample{"views/panels/timeline/a.cpp", "bool a = trace.about().origin == b;\n"},
         Sample{"engine/render/a.cpp", "#include \"engine/trace/origins.h\"\n"},
@@ -99,7 +99,7 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"engine/real/programs/a.cpp", "#include \"engine/real/systems/system.h\"\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
-    OneModel, Broken,
+    OneModel, ViolatingSample,
     testing::Values(
         Sample{"engine/render/a.cpp", "analysis::requests::RequestTracker requests(trace);\n"},
         Sample{"engine/render/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
@@ -108,7 +108,7 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"views/window/a.cpp", "auto act = faults::actions::actOf(about, event);\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
-    Determinism, Broken,
+    Determinism, ViolatingSample,
     testing::Values(
         Sample{"engine/protocols/raft/a.cpp", "#include <random>\n"},
         Sample{"engine/sim/a.cpp", "#include <thread>\n"},
@@ -125,7 +125,7 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"engine/core/a.cpp", "int r = rand();\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
-    Shape, Broken,
+    Shape, ViolatingSample,
     testing::Values(
         Sample{"engine/core/a.h", "namespace lightcone {}\n"},
         Sample{"engine/sim/a.h", "#pragma once\nnamespace lightcone::simulation {}\n"},
@@ -145,7 +145,7 @@ class Sound : public testing::TestWithParam<Sample>
 {
 };
 
-TEST_P(Sound, IsPassed)
+TEST_P(Sound, GivesNoFinding)
 {
     EXPECT_EQ(sentences(checkAll(parseSource(GetParam().path, GetParam().text))), "");
 }

@@ -9,7 +9,7 @@ namespace {
 
 using testing::HasSubstr;
 
-class SameFiguresTest : public CliTest
+class SameMetricsTest : public CliTest
 {
 protected:
     std::string textOf(const std::string& verb) const
@@ -70,7 +70,7 @@ protected:
     }
 };
 
-TEST_F(SameFiguresTest, NodesThatAreFarApartAreAvailable)
+TEST_F(SameMetricsTest, NodesThatAreFarApartAreAvailable)
 {
     const auto figures = expectAgreement("cluster raft nodes=3 seed=1 latency=30ms\n"
                                          "until count(role == leader) == 1\n"
@@ -81,7 +81,7 @@ TEST_F(SameFiguresTest, NodesThatAreFarApartAreAvailable)
               0);
 }
 
-TEST_F(SameFiguresTest, AnAbortIsAnsweredButNoSuccess)
+TEST_F(SameMetricsTest, AnAbortGetsAResponseButIsNotASuccess)
 {
     const auto figures =
         expectAgreement("cluster two_phase_commit seed=1\ncrash p2\n"
@@ -99,7 +99,7 @@ TEST_F(SameFiguresTest, AnAbortIsAnsweredButNoSuccess)
     EXPECT_EQ(report.at("failedRequests").at(0).at("failure"), "aborted");
 }
 
-TEST_F(SameFiguresTest, AnOutageLastsToTheEndOfTheRun)
+TEST_F(SameMetricsTest, AnOutageLastsToTheEndOfTheRun)
 {
     const auto figures =
         expectAgreement("cluster raft nodes=3 clients=4\nat 0.5s load rate=40/s\n"
@@ -109,7 +109,7 @@ TEST_F(SameFiguresTest, AnOutageLastsToTheEndOfTheRun)
               jsonOf("explain").at("nanoseconds"));
 }
 
-TEST_F(SameFiguresTest, AReplicaThatIsCutOffGivesAStaleRead)
+TEST_F(SameMetricsTest, AReplicaThatIsCutOffGivesAStaleRead)
 {
     const auto figures = expectAgreement(
         "cluster replication acknowledge=async reads=any guarantees=none clients=2\n"

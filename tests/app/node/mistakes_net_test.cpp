@@ -18,7 +18,7 @@ using ::testing::HasSubstr;
 using ::testing::Not;
 using ::testing::StartsWith;
 
-class Mistake : public BadDay
+class OperatorError : public BadDay
 {
 protected:
     [[nodiscard]] std::string configOf(std::uint32_t node) const
@@ -92,7 +92,8 @@ protected:
 };
 
 /// The protocols that apply a log to the stores of three members.
-class MistakeWithALog : public Mistake, public ::testing::WithParamInterface<std::string>
+class OperatorErrorWithALog : public OperatorError,
+                              public ::testing::WithParamInterface<std::string>
 {
 protected:
     void SetUp() override
@@ -110,12 +111,12 @@ protected:
     }
 };
 
-INSTANTIATE_TEST_SUITE_P(All, MistakeWithALog,
+INSTANTIATE_TEST_SUITE_P(All, OperatorErrorWithALog,
                          ::testing::ValuesIn(test::sampleOf({"raft", "paxos", "replication",
                                                              "chain", "async"})),
                          [](const auto& each) { return each.param; });
 
-TEST_P(MistakeWithALog, ADirectoryRefusesFewerMembers)
+TEST_P(OperatorErrorWithALog, ADirectoryRefusesFewerMembers)
 {
     nodes->kill(1);
     ask("put y 2");
@@ -141,7 +142,7 @@ TEST_P(MistakeWithALog, ADirectoryRefusesFewerMembers)
 }
 
 /// No check of terms or indexes can see this.
-TEST_P(MistakeWithALog, AReplicaWithAnotherValueStepsAside)
+TEST_P(OperatorErrorWithALog, AReplicaWithAnotherValueStepsAside)
 {
     ask("put y right");
     succeed(fmt::format("lightcone-cli load {} --operations 1000 --mix put", operatorFile));
@@ -167,7 +168,7 @@ TEST_P(MistakeWithALog, AReplicaWithAnotherValueStepsAside)
     untilCompared();
 }
 
-TEST_P(MistakeWithALog, LagSnapshotsAndFailoversAreNoAlarm)
+TEST_P(OperatorErrorWithALog, LagSnapshotsAndFailoversRaiseNoAlarm)
 {
     auto load = beginLoad();
     const auto untilComparedAgain = [&](std::uint32_t node) {
@@ -203,7 +204,7 @@ TEST_P(MistakeWithALog, LagSnapshotsAndFailoversAreNoAlarm)
     }
 }
 
-TEST_P(MistakeWithALog, NodesWithoutTheirDirectoriesStopAcknowledging)
+TEST_P(OperatorErrorWithALog, NodesWithoutTheirDirectoriesStopAcknowledging)
 {
     for (std::uint32_t node = 1; node <= count(); ++node) {
         const auto away = dataOf(node) + ".gone"; // at once, because the node creates files
@@ -221,7 +222,7 @@ TEST_P(MistakeWithALog, NodesWithoutTheirDirectoriesStopAcknowledging)
     EXPECT_FALSE(std::filesystem::exists(dataOf(1)));
 }
 
-TEST_P(MistakeWithALog, RecoverRefusesWhileTheOthersServe)
+TEST_P(OperatorErrorWithALog, RecoverRefusesWhileTheOthersServe)
 {
     nodes->kill(1);
     ask("put y 2");
@@ -240,7 +241,7 @@ TEST_P(MistakeWithALog, RecoverRefusesWhileTheOthersServe)
     EXPECT_THAT(ask("get y"), HasSubstr("value 2"));
 }
 
-TEST_F(Mistake, OlderCopiesThatOvertakeAFrozenMemberAreNoticed)
+TEST_F(OperatorError, OlderCopiesThatOvertakeAFrozenMemberAreNoticed)
 {
     for (const std::string protocol : {"raft", "paxos"}) {
         beginWithData("--protocol " + protocol);
@@ -282,7 +283,7 @@ TEST_F(Mistake, OlderCopiesThatOvertakeAFrozenMemberAreNoticed)
     }
 }
 
-TEST_F(Mistake, EachLossOfAFileIsNoticedAndTheOthersGoOn)
+TEST_F(OperatorError, EachLossOfAFileIsNoticedAndTheOthersGoOn)
 {
     namespace fs = std::filesystem;
     beginWithData("");
@@ -308,7 +309,7 @@ TEST_F(Mistake, EachLossOfAFileIsNoticedAndTheOthersGoOn)
     }
 }
 
-TEST_F(Mistake, EachProtocolWatchesItsDirectoryAndSaysWhatItCompares)
+TEST_F(OperatorError, EachProtocolWatchesItsDirectoryAndSaysWhatItCompares)
 {
     for (const std::string protocol :
          {"two_phase_commit", "partitioning", "saga", "load_balancer",
@@ -326,7 +327,7 @@ TEST_F(Mistake, EachProtocolWatchesItsDirectoryAndSaysWhatItCompares)
     }
 }
 
-TEST_F(Mistake, OtherVotersAreOtherMembers)
+TEST_F(OperatorError, DifferentVotersCountAsDifferentMembers)
 {
     beginWithData("");
     killAll();
@@ -349,7 +350,7 @@ TEST_F(Mistake, OtherVotersAreOtherMembers)
     EXPECT_THAT(refusalOf(1), HasSubstr("has n1, n2 and n3 (quorums of n1)"));
 }
 
-TEST_F(Mistake, AMemberGoesOnAloneWithItsShorterConfiguration)
+TEST_F(OperatorError, AMemberGoesOnAloneWithItsShorterConfiguration)
 {
     beginWithData("");
     killAll();
@@ -362,7 +363,7 @@ TEST_F(Mistake, AMemberGoesOnAloneWithItsShorterConfiguration)
     EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
 }
 
-TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
+TEST_F(OperatorError, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
 {
     begin("--protocol replication --set strategy=quorum --set n=1 --set r=1 --set w=1");
     nodes->startAll();
@@ -389,7 +390,7 @@ TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
     EXPECT_EQ(copy->entries.begin()->second, "old");
 }
 
-TEST_F(Mistake, RecoverNamesTheParametersThatItAccepts)
+TEST_F(OperatorError, RecoverNamesTheParametersThatItAccepts)
 {
     beginWithData("--protocol paxos");
     killAll();
@@ -397,7 +398,7 @@ TEST_F(Mistake, RecoverNamesTheParametersThatItAccepts)
     EXPECT_THAT(type(commandFor("recover", 1), "no").output, HasSubstr(R"('q1' from "2" to "3")"));
 }
 
-TEST_F(Mistake, ADamagedLogWithADamagedWitnessNeedsTheOperatorsWord)
+TEST_F(OperatorError, ADamagedLogWithADamagedWitnessNeedsConfirmation)
 {
     beginWithData("");
     nodes->kill(2);
@@ -415,7 +416,7 @@ TEST_F(Mistake, ADamagedLogWithADamagedWitnessNeedsTheOperatorsWord)
 }
 
 /// The protocols that a snapshot can be restored into.
-class UnfinishedRestore : public MistakeWithALog
+class UnfinishedRestore : public OperatorErrorWithALog
 {
 };
 
@@ -423,7 +424,7 @@ INSTANTIATE_TEST_SUITE_P(All, UnfinishedRestore,
                          ::testing::ValuesIn(test::sampleOf({"raft", "paxos"})),
                          [](const auto& each) { return each.param; });
 
-TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
+TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsAbandoned)
 {
     ask("delete x");
     const auto restore = [&](std::map<std::string, std::string> entries) {
@@ -457,7 +458,7 @@ TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
     EXPECT_THAT(ask("get a"), HasSubstr("value 1"));
 }
 
-TEST_F(Mistake, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)
+TEST_F(OperatorError, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)
 {
     nodes = std::make_unique<test::RealCluster>(3, "");
     std::filesystem::create_directory_symlink(nodes->path("cluster"), at("demo"));
@@ -471,7 +472,7 @@ TEST_F(Mistake, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)
     EXPECT_THAT(succeed(commandFor("recover --alone", 1)), StartsWith("Still running, possibly"));
 }
 
-TEST_F(Mistake, MembersWithoutTheirVolumesFoundNoSecondCluster)
+TEST_F(OperatorError, MembersWithoutTheirVolumesDoNotStartASecondCluster)
 {
     beginWithData("");
     killAll();
@@ -491,7 +492,7 @@ TEST_F(Mistake, MembersWithoutTheirVolumesFoundNoSecondCluster)
     EXPECT_THAT(type(commandFor("reset", 2)).output, HasSubstr("expected an empty data directory"));
 }
 
-TEST_F(Mistake, AMemberThatCannotNoteItsStartWarnsAndServes)
+TEST_F(OperatorError, AMemberThatCannotRecordItsStartWarnsAndServes)
 {
     begin("", 1);
     test::Process node({LIGHTCONE_NODE_PATH, "--config", at(configOf(1)), "--state-dir",
@@ -501,7 +502,7 @@ TEST_F(Mistake, AMemberThatCannotNoteItsStartWarnsAndServes)
     EXPECT_THAT(node.output(), HasSubstr("cannot note its start"));
 }
 
-TEST_F(Mistake, OtherQuorumsNeedTheOperatorsWordOnEachMember)
+TEST_F(OperatorError, ChangedQuorumsNeedConfirmationOnEachMember)
 {
     beginWithData("--protocol paxos");
     nodes->kill(1);
@@ -522,7 +523,7 @@ TEST_F(Mistake, OtherQuorumsNeedTheOperatorsWordOnEachMember)
     EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
 }
 
-TEST_F(Mistake, AScriptDoesNotChangeUnderAnOpenSaga)
+TEST_F(OperatorError, AScriptDoesNotChangeUnderAnOpenSaga)
 {
     begin("--protocol saga", 0);
     const auto count = static_cast<std::uint32_t>(nodes->addresses.size());

@@ -371,7 +371,7 @@ TEST_F(WhatIfWindow, KeepsTheWhatIfAsABranchThatCanBeCompared)
     EXPECT_EQ(page->findChild<QPushButton*>("keep"), nullptr);
 }
 
-TEST(MeasureWordsTest, SayDifferences)
+TEST(MetricFormatter, FormatsDifferences)
 {
     using panels::charts::MetricFormatter;
     const auto compared = [](Unit unit, std::optional<double> a, std::optional<double> b) {

@@ -8,7 +8,7 @@
 namespace lightcone::common::run {
 namespace {
 
-TEST(Examples, AreQueriesOfEveryProtocol)
+TEST(ExampleQueries, AreValidForEveryProtocol)
 {
     for (const auto* protocol : node::catalog()) {
         const auto& id = protocol->card().id;
@@ -29,7 +29,7 @@ TEST(Examples, AreQueriesOfEveryProtocol)
     }
 }
 
-TEST(Examples, NameTheLeaderOfRaft)
+TEST(ExampleQueries, NameTheLeaderOfRaft)
 {
     const auto opened = session::openScenario("cluster raft nodes=5\n");
     ASSERT_TRUE(opened);

@@ -15,16 +15,16 @@ namespace {
 using trace::Kind;
 
 /// Speaks Chinese, with the shipped translations, until the test has ended.
-class GlossaryTest : public testing::Test
+class ProtocolTranslationsTest : public testing::Test
 {
 protected:
-    GlossaryTest()
+    ProtocolTranslationsTest()
     {
         QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
         ProtocolTranslations::setFolder(
             QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     }
-    ~GlossaryTest() override
+    ~ProtocolTranslationsTest() override
     {
         QLocale::setDefault(QLocale::c());
         ProtocolTranslations::setFolder({});
@@ -50,7 +50,7 @@ protected:
     }
 };
 
-TEST_F(GlossaryTest, TranslatesNotesAndKeepsTheTrace)
+TEST_F(ProtocolTranslationsTest, TranslatesNotesAndKeepsTheTrace)
 {
     trace::Trace trace(raft());
     const auto note = add(trace, Kind::Note, "becomes leader of term 3");
@@ -67,7 +67,7 @@ TEST_F(GlossaryTest, TranslatesNotesAndKeepsTheTrace)
     EXPECT_EQ(textOf(trace[note]), "becomes leader of term 3") << "queries match this text";
 }
 
-TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
+TEST_F(ProtocolTranslationsTest, TranslatesReasonsAndPictures)
 {
     const auto about = raft();
     trace::Event reply{{}, Instant{}, NodeId(1), {}, Kind::Reply};
@@ -85,7 +85,7 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
               QStringLiteral("queue.ownField"));
 }
 
-TEST_F(GlossaryTest, LeavesEnglishWhereThereIsNoTranslation)
+TEST_F(ProtocolTranslationsTest, LeavesEnglishWhereThereIsNoTranslation)
 {
     EXPECT_EQ(ProtocolTranslations::text("newcomer", "turns the token"),
               QStringLiteral("turns the token"));
@@ -95,7 +95,7 @@ TEST_F(GlossaryTest, LeavesEnglishWhereThereIsNoTranslation)
 }
 
 // A protocol's id comes from a file, which may be untrusted.
-TEST_F(GlossaryTest, ReadsOnlyBelowItsFolder)
+TEST_F(ProtocolTranslationsTest, ReadsOnlyBelowItsFolder)
 {
     const QTemporaryDir folder;
     ASSERT_TRUE(QDir(folder.path()).mkpath(QStringLiteral("scenarios")));

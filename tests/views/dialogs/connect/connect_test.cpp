@@ -105,7 +105,7 @@ void writeCluster(const QString& directory, const QByteArray& protocol, const QB
     write(directory + "/n1/node.toml", "[parameters]\n" + parameter);
 }
 
-TEST(StartDialog, AnotherChoiceGetsAnotherDirectory)
+TEST(StartClusterDialog, AnotherChoiceGetsAnotherDirectory)
 {
     const common::theme::Theme theme;
     const QTemporaryDir folder;
@@ -132,7 +132,7 @@ TEST(StartDialog, AnotherChoiceGetsAnotherDirectory)
     EXPECT_EQ(third.plan().directory, first);
 }
 
-TEST(StartDialog, TakesAnEmptyDirectoryOrAClustersOwn)
+TEST(StartClusterDialog, TakesAnEmptyDirectoryOrAClustersOwn)
 {
     const common::theme::Theme theme;
     const QTemporaryDir folder;

@@ -14,10 +14,10 @@ namespace {
 
 using Phase = LessonPlayer::Phase;
 
-class ReportedInPanel : public Reported
+class LessonColumnTest : public LessonPlayerTest
 {
 protected:
-    ReportedInPanel()
+    LessonColumnTest()
     {
         panel.resize(330, 760);
         panel.show();
@@ -55,7 +55,7 @@ protected:
     LessonColumn panel{theme, run, player};
 };
 
-TEST_F(ReportedInPanel, KeysGoOnAndBack)
+TEST_F(LessonColumnTest, KeysGoForwardAndBack)
 {
     EXPECT_TRUE(shows("Three nodes wait."));
     QTest::keyClick(&panel, Qt::Key_Space);
@@ -68,7 +68,7 @@ TEST_F(ReportedInPanel, KeysGoOnAndBack)
     EXPECT_EQ(player.phase(), Phase::Reading) << "also while a button has the focus";
 }
 
-TEST_F(ReportedInPanel, NumbersChooseAnAnswer)
+TEST_F(LessonColumnTest, NumbersChooseAnAnswer)
 {
     toQuestion();
     ASSERT_EQ(player.phase(), Phase::Asking);
@@ -82,7 +82,7 @@ TEST_F(ReportedInPanel, NumbersChooseAnAnswer)
     EXPECT_EQ(session->log[session->log.size() - 2], "answer n2");
 }
 
-TEST_F(ReportedInPanel, VerdictShowsAnswerReasonAndEvent)
+TEST_F(LessonColumnTest, VerdictShowsAnswerReasonAndEvent)
 {
     toQuestion();
     button("n2")->click();
@@ -102,7 +102,7 @@ TEST_F(ReportedInPanel, VerdictShowsAnswerReasonAndEvent)
     EXPECT_EQ(expected[0][0].value<EventId>(), decided);
 }
 
-TEST_F(ReportedInPanel, EndShowsTheScoreAndWhatComesNext)
+TEST_F(LessonColumnTest, EndShowsTheScoreAndWhatComesNext)
 {
     panel.setLesson({"An election",
                      "Raft",
@@ -129,7 +129,7 @@ TEST_F(ReportedInPanel, EndShowsTheScoreAndWhatComesNext)
     EXPECT_EQ(next.count(), 1);
 }
 
-TEST_F(ReportedInPanel, ScreenReadersHearTheText)
+TEST_F(LessonColumnTest, ScreenReadersHearTheText)
 {
     EXPECT_EQ(panel.accessibleDescription(), "Three nodes wait.");
     toQuestion();
@@ -137,7 +137,7 @@ TEST_F(ReportedInPanel, ScreenReadersHearTheText)
     EXPECT_TRUE(panel.accessibleDescription().contains("with its key"));
 }
 
-TEST_F(Reported, StripFollowsTheCursorWhileThePersonPlays)
+TEST_F(LessonPlayerTest, StripFollowsTheCursorWhileTheUserPlays)
 {
     NarrationBar strip(theme, cursor, run, player);
     cursor.setEvent(EventId(3), run.now());
@@ -152,7 +152,7 @@ TEST_F(Reported, StripFollowsTheCursorWhileThePersonPlays)
     EXPECT_TRUE(strip.isHidden());
 }
 
-TEST_F(Reported, StripAsksWhileThePersonPlays)
+TEST_F(LessonPlayerTest, StripAsksWhileTheUserPlays)
 {
     NarrationBar strip(theme, cursor, run, player);
     cursor.setFollowsEnd(true);

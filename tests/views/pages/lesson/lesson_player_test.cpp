@@ -8,7 +8,7 @@ namespace {
 
 using Phase = LessonPlayer::Phase;
 
-TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
+TEST(LessonOutline, HasAStopPointForEachTextQuestionAndVerdict)
 {
     auto asked = askLine(5, "Who leads?", EventId(7));
     asked.userAnswer = "n2";
@@ -31,7 +31,7 @@ TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
     EXPECT_EQ(LessonOutline(lines, 9).stops().size(), 2U) << "what is hidden is not told";
 }
 
-TEST(Story, CountsAnswersThatWereDecided)
+TEST(LessonOutline, CountsAnswersThatWereDecided)
 {
     auto right = askLine(1, "a", EventId(1));
     right.userAnswer = "n1";
@@ -48,7 +48,7 @@ TEST(Story, CountsAnswersThatWereDecided)
     EXPECT_EQ(lessons::scoreOf(lines, {{1, "n1"}}).right, 2U);
 }
 
-TEST(Story, SkippedTimeHasTwoDigits)
+TEST(LessonOutline, SkippedTimeHasTwoDigits)
 {
     EXPECT_EQ(roundedToTwoDigits(std::chrono::microseconds(162'820)),
               std::chrono::milliseconds(160));
@@ -56,7 +56,7 @@ TEST(Story, SkippedTimeHasTwoDigits)
     EXPECT_EQ(roundedToTwoDigits(Duration(7)), Duration(7));
 }
 
-TEST(Story, TimeLeftShrinksWithEachText)
+TEST(LessonOutline, TimeLeftShrinksWithEachText)
 {
     const LessonOutline::Lines lines{sayLine(1, "One two three four.", EventId(1)),
                                      sayLine(2, "One two three four."), askLine(3, "Who leads?")};
@@ -67,7 +67,7 @@ TEST(Story, TimeLeftShrinksWithEachText)
     EXPECT_EQ(timeLeft(outline, lines, 3, same), Duration{});
 }
 
-TEST_F(Reported, StandsAtEachTextUntilThePersonGoesOn)
+TEST_F(LessonPlayerTest, WaitsAtEachTextUntilTheUserContinues)
 {
     EXPECT_FALSE(player.isNarrating());
     player.goTo(0);
@@ -83,7 +83,7 @@ TEST_F(Reported, StandsAtEachTextUntilThePersonGoesOn)
     EXPECT_EQ(player.phase(), Phase::Moving);
 }
 
-TEST_F(Reported, EventsAppearOnlyWhenTheyAreTold)
+TEST_F(LessonPlayerTest, EventsAppearOnlyWhenTheNarrationReachesThem)
 {
     player.startOrResume();
     player.goForward();
@@ -97,7 +97,7 @@ TEST_F(Reported, EventsAppearOnlyWhenTheyAreTold)
     EXPECT_EQ(player.phase(), Phase::Asking);
 }
 
-TEST_F(Reported, AnswerLeadsToTheEventThatDecides)
+TEST_F(LessonPlayerTest, AnswerLeadsToTheEventThatDecides)
 {
     player.startOrResume();
     player.goForward();
@@ -119,7 +119,7 @@ TEST_F(Reported, AnswerLeadsToTheEventThatDecides)
     EXPECT_EQ(player.score().wrong, std::vector<std::size_t>{1});
 }
 
-TEST_F(Reported, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
+TEST_F(LessonPlayerTest, QuestionCanBeRetriedWithoutSeeingLaterEvents)
 {
     player.startOrResume();
     player.goForward();
@@ -143,7 +143,7 @@ TEST_F(Reported, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     EXPECT_EQ(run.eventCount(), end);
 }
 
-TEST_F(Reported, BackShowsTheTextBefore)
+TEST_F(LessonPlayerTest, BackShowsThePreviousText)
 {
     player.startOrResume();
     player.goForward();
@@ -160,7 +160,7 @@ TEST_F(Reported, BackShowsTheTextBefore)
     EXPECT_EQ(player.currentLine()->text, "Three nodes wait.") << "back from the way";
 }
 
-TEST_F(Reported, EndsWhenNothingMoreIsTold)
+TEST_F(LessonPlayerTest, EndsAfterTheLastText)
 {
     player.startOrResume();
     player.goForward();
@@ -174,7 +174,7 @@ TEST_F(Reported, EndsWhenNothingMoreIsTold)
     EXPECT_EQ(player.currentLine()->text, "That was all.");
 }
 
-TEST_F(Reported, ExploringReturnsToTheSamePlace)
+TEST_F(LessonPlayerTest, ExploringReturnsToTheSamePosition)
 {
     player.goTo(0);
     player.startOrResume();
@@ -186,7 +186,7 @@ TEST_F(Reported, ExploringReturnsToTheSamePlace)
     EXPECT_EQ(cursor.event(), EventId(4));
 }
 
-TEST_F(Reported, ReturningLeavesWhatThePersonTriedOnItsBranch)
+TEST_F(LessonPlayerTest, ReturningLeavesWhatTheUserTriedOnItsBranch)
 {
     player.goTo(0);
     player.startOrResume();
@@ -200,7 +200,7 @@ TEST_F(Reported, ReturningLeavesWhatThePersonTriedOnItsBranch)
     EXPECT_EQ(player.currentLine()->text, "Three nodes wait.");
 }
 
-TEST_F(Reported, AutomaticPaceGivesATextItsTime)
+TEST_F(LessonPlayerTest, AutomaticPaceGivesATextItsTime)
 {
     player.goTo(0);
     player.startOrResume();
@@ -213,7 +213,7 @@ TEST_F(Reported, AutomaticPaceGivesATextItsTime)
                                 test::longestWait.count()));
 }
 
-TEST_F(Reported, ReducedMotionJumps)
+TEST_F(LessonPlayerTest, ReducedMotionJumps)
 {
     theme.setReducedMotion(true);
     player.startOrResume();

@@ -39,10 +39,10 @@ inline LineResult askLine(std::size_t line, const std::string& text, EventId at 
 
 /// A lesson of two texts with a question between them. The first text is at event 4, and the run
 /// ends at event 18.
-class Reported : public testing::Test
+class LessonPlayerTest : public testing::Test
 {
 protected:
-    Reported()
+    LessonPlayerTest()
     {
         auto made = std::make_unique<testing_support::FakeSession>();
         session = made.get();

@@ -216,7 +216,7 @@ TEST_F(ChartsTest, LogarithmicLineHasGapsAtZero)
     EXPECT_GE(parts(), 2) << "nobody answers while there is no leader";
 }
 
-TEST_F(ChartsTest, EveryTopicHasNumbersAndWords)
+TEST_F(ChartsTest, EveryTopicHasNumbersAndLabels)
 {
     open();
     const auto topics = topicsOf(itsRun.trace()->about().card.state);
@@ -409,7 +409,7 @@ TEST_F(ChartsTest, FollowAGrowingRun)
     }));
 }
 
-TEST_F(ChartsTest, AHiddenOneMeasuresNothing)
+TEST_F(ChartsTest, AHiddenViewMeasuresNothing)
 {
     perform(itsRun, underLoad);
     EXPECT_TRUE(itsCharts.isUpToDate());
@@ -438,7 +438,7 @@ TEST_F(ChartsTest, LooksRightInBothThemes)
     }
 }
 
-TEST(TopicWordsTest, NumbersAreShort)
+TEST(ChartFormatter, NumbersAreShort)
 {
     EXPECT_EQ(ChartFormatter::value(ValueUnit::Time, 12'345'678), QStringLiteral("12.3 ms"));
     EXPECT_EQ(ChartFormatter::value(ValueUnit::Time, 999), QStringLiteral("999 ns"));
@@ -476,7 +476,7 @@ TEST(Measurer, MeasuresInTwoRunsSideBySide)
     EXPECT_TRUE(bars.bars()->texts().front().contains(QStringLiteral(" → ")));
 }
 
-TEST(MarkLabels, AnEarlierFaultIsNotWrittenOverALaterCrash)
+TEST(FaultLabels, AnEarlierFaultIsNotWrittenOverALaterCrash)
 {
     using Places = std::vector<std::optional<double>>;
     EXPECT_EQ(placeLabels({{100, 60, 1}, {110, 40, 3}}, 0, 400), (Places{37, 113}));

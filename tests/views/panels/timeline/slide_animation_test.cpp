@@ -63,19 +63,19 @@ std::vector<int> everyThird(int first, int direction)
     return firsts;
 }
 
-TEST(Glide, ShowsEachEventOnceAndInOrder)
+TEST(SlideAnimation, ShowsEachEventOnceAndInOrder)
 {
     expectWholeFrames(everyThird(1000, 1), {10});
     expectWholeFrames(everyThird(1000, -1), {10});
 }
 
-TEST(Glide, JoinsPicturesWhoseLayoutsDiffer)
+TEST(SlideAnimation, JoinsPicturesWhoseLayoutsDiffer)
 {
     expectWholeFrames(everyThird(1000, 1), {10, 11, 10, 9});
     expectWholeFrames(everyThird(1000, -1), {10, 11, 10, 9});
 }
 
-TEST(Glide, DoesNotJoinPicturesWithOtherLanes)
+TEST(SlideAnimation, DoesNotJoinPicturesWithOtherLanes)
 {
     auto newest = *stepsFrom(1003, 10);
     newest.lanes = {NodeId(1)};
@@ -84,7 +84,7 @@ TEST(Glide, DoesNotJoinPicturesWithOtherLanes)
     EXPECT_EQ(glide.offset(), 0);
 }
 
-TEST(Glide, TurnsRoundWithoutTearing)
+TEST(SlideAnimation, ReversesWithoutTearing)
 {
     expectWholeFrames({1000, 1010, 1020, 1035, 1015, 995, 980, 990, 1005}, {10});
 }

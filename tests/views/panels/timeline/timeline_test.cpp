@@ -15,10 +15,10 @@ namespace {
 
 using testing_support::FakeSession;
 
-class Shown : public testing::Test
+class TimelineWidgetTest : public testing::Test
 {
 protected:
-    Shown()
+    TimelineWidgetTest()
     {
         theme.setMode(common::theme::ThemeMode::Dark);
         auto made = std::make_unique<FakeSession>();
@@ -66,7 +66,7 @@ protected:
     std::unique_ptr<Timeline> timeline;
 };
 
-TEST_F(Shown, ThePictureHasALaneForEachNodeAndClient)
+TEST_F(TimelineWidgetTest, ThePictureHasALaneForEachNodeAndClient)
 {
     const auto& lanes = canvas().renderedTimeline()->lanes;
     EXPECT_EQ(lanes.size(), run.trace()->about().members.size() + 1);
@@ -74,7 +74,7 @@ TEST_F(Shown, ThePictureHasALaneForEachNodeAndClient)
     EXPECT_FALSE(canvas().renderedTimeline()->image.isNull());
 }
 
-TEST_F(Shown, ArrowKeysStepByEventAndWithControlByTheNodesEvents)
+TEST_F(TimelineWidgetTest, ArrowKeysStepByEventAndWithControlByTheNodesEvents)
 {
     cursor.setEvent(EventId(1), (*run.trace())[EventId(1)].at);
     QTest::keyClick(&canvas(), Qt::Key_Right);
@@ -96,7 +96,7 @@ TEST_F(Shown, ArrowKeysStepByEventAndWithControlByTheNodesEvents)
     EXPECT_EQ(cursor.event(), EventId{}) << "before the first event";
 }
 
-TEST_F(Shown, AClickSelectsTheNearerEndOfAMessage)
+TEST_F(TimelineWidgetTest, AClickSelectsTheNearerEndOfAMessage)
 {
     EventId send;
     EventId deliver;
@@ -131,7 +131,7 @@ TEST_F(Shown, AClickSelectsTheNearerEndOfAMessage)
     EXPECT_EQ(cursor.event(), send);
 }
 
-TEST_F(Shown, TheWheelZoomsAtThePointer)
+TEST_F(TimelineWidgetTest, TheWheelZoomsAtThePointer)
 {
     canvas().fit();
     const double x = 500;
@@ -146,7 +146,7 @@ TEST_F(Shown, TheWheelZoomsAtThePointer)
     EXPECT_NEAR(double((canvas().scale().at(x) - before).count()), 0, 2000);
 }
 
-TEST_F(Shown, DraggingPansAndDraggingTheRulerScrubs)
+TEST_F(TimelineWidgetTest, DraggingPansAndDraggingTheRulerScrubs)
 {
     canvas().showInterval(Instant(Duration(0)), run.now());
     canvas().zoom(400, 0.25);
@@ -166,7 +166,7 @@ TEST_F(Shown, DraggingPansAndDraggingTheRulerScrubs)
     QTest::mouseRelease(&canvas(), Qt::LeftButton);
 }
 
-TEST_F(Shown, AFilterSaysHowManyMatchAndAnErrorWhatIsWrong)
+TEST_F(TimelineWidgetTest, AFilterSaysHowManyMatchAndAnErrorWhatIsWrong)
 {
     QSignalSpy filtered(timeline.get(), &Timeline::filterChanged);
     timeline->filterBy("kind == send");
@@ -196,7 +196,7 @@ TEST_F(Shown, AFilterSaysHowManyMatchAndAnErrorWhatIsWrong)
     EXPECT_FALSE(canvas().renderedTimeline()->found);
 }
 
-TEST_F(Shown, ConeDimsUnrelatedEvents)
+TEST_F(TimelineWidgetTest, ConeDimsUnrelatedEvents)
 {
     cursor.setEvent(EventId(2), (*run.trace())[EventId(2)].at);
     settle();
@@ -211,7 +211,7 @@ TEST_F(Shown, ConeDimsUnrelatedEvents)
     EXPECT_GT(dimmed(), 0);
 }
 
-TEST_F(Shown, EverythingPointedAtIsDescribed)
+TEST_F(TimelineWidgetTest, EverythingPointedAtIsDescribed)
 {
     for (const auto& item : canvas().renderedTimeline()->drawing.items) {
         using Kind = render::HitTarget::Kind;
@@ -223,7 +223,7 @@ TEST_F(Shown, EverythingPointedAtIsDescribed)
     }
 }
 
-TEST_F(Shown, ARunThatGrowsIsFollowedToItsEnd)
+TEST_F(TimelineWidgetTest, ARunThatGrowsIsFollowedToItsEnd)
 {
     cursor.setFollowsEnd(true);
     session->grow(2000);
@@ -236,7 +236,7 @@ TEST_F(Shown, ARunThatGrowsIsFollowedToItsEnd)
     EXPECT_EQ(canvas().renderedTimeline()->events, run.eventCount());
 }
 
-TEST_F(Shown, CursorStaysVisibleWhenResized)
+TEST_F(TimelineWidgetTest, CursorStaysVisibleWhenResized)
 {
     cursor.setFollowsEnd(true);
     cursor.setInstant(EventId(run.eventCount()), run.now());
@@ -253,7 +253,7 @@ TEST_F(Shown, CursorStaysVisibleWhenResized)
     EXPECT_LE(x, canvas().width());
 }
 
-TEST_F(Shown, ClosingTheRunEmptiesThePicture)
+TEST_F(TimelineWidgetTest, ClosingTheRunEmptiesThePicture)
 {
     run.open(nullptr);
     QCoreApplication::processEvents();
@@ -263,7 +263,7 @@ TEST_F(Shown, ClosingTheRunEmptiesThePicture)
     canvas().grab();
 }
 
-TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
+TEST_F(TimelineWidgetTest, BothThemesAtTwiceTheScaleArePainted)
 {
     for (const auto mode : {common::theme::ThemeMode::Dark, common::theme::ThemeMode::Light}) {
         theme.setMode(mode);
@@ -280,7 +280,7 @@ TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
     }
 }
 
-TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
+TEST_F(TimelineWidgetTest, ImpossibleOperationShowsItsCausalPast)
 {
     testing_support::perform(run, testing_support::staleRead);
     ASSERT_EQ(run.linearizability()->verdict.status(), analysis::checkers::VerdictStatus::Violated);
@@ -316,7 +316,7 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     }
 }
 
-TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
+TEST_F(TimelineWidgetTest, OperationsSayWhenTheyMayHaveTakenEffect)
 {
     testing_support::perform(run, testing_support::staleRead);
     const auto request = run.linearizability()->linearization->points.front().request;
@@ -324,10 +324,10 @@ TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
     EXPECT_TRUE(canvas().tooltipOf(target).contains("may have taken effect"));
 }
 
-class Overviewed : public Shown
+class TimelineOverviewTest : public TimelineWidgetTest
 {
 protected:
-    Overviewed()
+    TimelineOverviewTest()
     {
         testing_support::perform(run,
                                  "cluster raft nodes=5 seed=1 clients=3\nrun 1s\nload "
@@ -352,7 +352,7 @@ protected:
     }
 };
 
-TEST_F(Overviewed, ASimulationOpensOnItsMessagesAndTheSwitchChangesThat)
+TEST_F(TimelineOverviewTest, ASimulationOpensOnItsMessagesAndTheSwitchChangesThat)
 {
     EXPECT_TRUE(hasArrows());
     press("overview");
@@ -368,7 +368,7 @@ TEST_F(Overviewed, ASimulationOpensOnItsMessagesAndTheSwitchChangesThat)
     EXPECT_FALSE(canvas().pictureOptions().overview);
 }
 
-TEST_F(Overviewed, ZoomingOutLeavesTheArrowsAndZoomingInBringsThemBack)
+TEST_F(TimelineOverviewTest, ZoomingOutLeavesTheArrowsAndZoomingInBringsThemBack)
 {
     for (const double factor : {2.0, 0.5}) {
         for (int i = 0; i < 9; ++i) {
@@ -381,7 +381,7 @@ TEST_F(Overviewed, ZoomingOutLeavesTheArrowsAndZoomingInBringsThemBack)
     EXPECT_TRUE(canvas().showsOverview());
 }
 
-TEST_F(Overviewed, TheOverviewFollowsAGrowingRun)
+TEST_F(TimelineOverviewTest, TheOverviewFollowsAGrowingRun)
 {
     timeline->showOverview();
     const auto before = run.now();
@@ -397,7 +397,7 @@ TEST_F(Overviewed, TheOverviewFollowsAGrowingRun)
     EXPECT_GE(canvas().scale().last(), run.now());
 }
 
-TEST_F(Overviewed, AClickSelectsAFaultAndADoubleClickShowsItsMessages)
+TEST_F(TimelineOverviewTest, AClickSelectsAFaultAndADoubleClickShowsItsMessages)
 {
     press("overview");
     const auto bar = find(render::HitTarget::Kind::Fault) + QPoint(40, 8);
@@ -412,7 +412,7 @@ TEST_F(Overviewed, AClickSelectsAFaultAndADoubleClickShowsItsMessages)
     EXPECT_LT(canvas().scale().last(), cursor.instant() + std::chrono::seconds(1));
 }
 
-TEST_F(Overviewed, OfALongEpisodeTheFirstMessagesAreShown)
+TEST_F(TimelineOverviewTest, ALongEpisodeShowsItsFirstMessages)
 {
     const Instant from(std::chrono::seconds(4));
     timeline->showOverview();
@@ -423,7 +423,7 @@ TEST_F(Overviewed, OfALongEpisodeTheFirstMessagesAreShown)
     EXPECT_LT(canvas().scale().last(), from + std::chrono::seconds(3));
 }
 
-TEST_F(Shown, EqualNodesShareALaneUntilAllAreAskedFor)
+TEST_F(TimelineWidgetTest, EqualNodesShareALaneUntilAllAreAskedFor)
 {
     testing_support::perform(run, "cluster raft nodes=25 seed=1\nrun 3s\n");
     cursor.setInstant(EventId(run.eventCount()), run.now());

@@ -33,7 +33,7 @@ public:
         , m_about(about)
         , m_vocabulary(vocabulary)
         , m_formatter(m_none, about, vocabulary)
-        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): set by the formatter
         , m_seesClients(trace::capabilitiesOf(about).seesStart)
     {
     }

@@ -27,7 +27,7 @@ public:
         , m_trace(trace)
         , m_about(trace.about())
         , m_vocabulary(vocabulary)
-        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): set by the formatter
         , m_formatter(m_none, m_about, vocabulary)
     {
     }

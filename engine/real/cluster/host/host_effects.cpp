@@ -53,8 +53,6 @@ void Host::performEffects(std::uint64_t step)
     scheduleWake();
     const auto barrier = m_committer->forced();
     std::uint32_t index = 0;
-    // Sending can trigger further steps when a queue is full. So m_effects must not change before
-    // this point.
     for (auto& effect : m_effects) {
         if (auto* send = std::get_if<node::Send>(&effect)) {
             sendWhenDurable({barrier,

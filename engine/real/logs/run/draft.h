@@ -107,7 +107,7 @@ struct DraftLane
     EventRef last{};
     std::uint32_t requests = 0;
     Duration shift{};
-    Duration zone{}; ///< the part of `shift` that is due to a time zone
+    Duration zone{}; ///< the correction for a time zone, which is added to `shift`
 };
 
 /// A send or receipt that has not been paired yet.

@@ -97,6 +97,22 @@ protected:
         return testing::AssertionResult(found) << labelsOf(widget);
     }
 
+    /// Waits for a line in the list of incidents. A fault that makes a request time out becomes
+    /// part of an incident, whose lines are behind "Details". Timing decides if that happens.
+    testing::AssertionResult lists(const std::string& text)
+    {
+        const auto& list = *window.findChild<panels::episodes::EpisodeList*>();
+        const bool found = testing_support::waitUntil([&] {
+            for (auto* label : list.findChildren<QLabel*>()) {
+                if (label->text().contains(u">Details</a>")) {
+                    emit label->linkActivated(QStringLiteral("fold"));
+                }
+            }
+            return labelsOf(list).find(text) != std::string::npos;
+        });
+        return testing::AssertionResult(found) << labelsOf(list);
+    }
+
     bool sees(trace::Kind kind, std::string_view type = {})
     {
         const auto fits = [&](const trace::Event& event) {
@@ -176,9 +192,9 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     EXPECT_TRUE(sees(trace::Kind::Reply));
     EXPECT_TRUE(sees(trace::Kind::Request, "Get"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 -> n2");
-    EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
+    EXPECT_TRUE(lists("You cut"));
     run.act("rule drop TimeoutNow", EventId(run.eventCount()));
-    EXPECT_TRUE(says<panels::episodes::EpisodeList>("A message rule drops TimeoutNow"));
+    EXPECT_TRUE(lists("A message rule drops TimeoutNow"));
     choose(nodes.nodeMenu(NodeId(3)), "pause n3");
     const auto& model = window.findChild<dialogs::connect::LiveNodesView*>()->model();
     EXPECT_TRUE(testing_support::waitUntil([&] {
@@ -204,7 +220,7 @@ TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
     EXPECT_EQ(run.trace()->about().members.size(), 3U);
     EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("A cut link buffers data"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 n2");
-    EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
+    EXPECT_TRUE(lists("You cut"));
     QTimer::singleShot(0, &window, [&] {
         auto* link = window.findChild<dialogs::general::LinkDialog*>();
         for (const auto* chance : link->findChildren<QDoubleSpinBox*>()) {

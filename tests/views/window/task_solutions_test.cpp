@@ -144,7 +144,7 @@ protected:
         SCOPED_TRACE(line);
         const auto word = line.substr(0, line.find(' '));
         const auto rest = line.substr(std::min(line.size(), word.size() + 1));
-        if (word != "set" && !stepper().isActive()) {
+        if (!stepper().isActive()) {
             ASSERT_FALSE(isManualTask) << "the task has left manual stepping";
             window().actions()["byHand"]->trigger();
             window().actions()["showSyncs"]->trigger();

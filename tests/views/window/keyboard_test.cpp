@@ -32,6 +32,22 @@ TEST_F(Opened, ShortcutsAreUnique)
     EXPECT_GT(meaning.size(), 20);
 }
 
+TEST_F(Opened, EachCommandHasAShortcutThatInputMethodsLeaveFree)
+{
+    // The default keys of fcitx5 and its Chinese add-ons.
+    const QStringList taken{"Ctrl+Space", "Shift+Space",     "Ctrl+Shift+U", "Ctrl+Shift+F",
+                            "Ctrl+.",     "Ctrl+;",          "Ctrl+Alt+H",   "Ctrl+Alt+J",
+                            "Ctrl+Alt+P", "Ctrl+Alt+Shift+U"};
+    MainWindow window({theme, cursor, run, transport, settings, services});
+    for (const auto& group : window.actions().groups()) {
+        for (const auto* action : group.actions) {
+            // Menus show the first shortcut.
+            EXPECT_FALSE(taken.contains(action->shortcut().toString()))
+                << action->objectName().toStdString();
+        }
+    }
+}
+
 TEST_F(Opened, MnemonicsAreUnique)
 {
     const MainWindow window({theme, cursor, run, transport, settings, services});

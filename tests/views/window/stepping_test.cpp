@@ -223,6 +223,31 @@ TEST_F(ManualStepping, KeysElectALeaderAndUndoTakesBackOneChoice)
     }));
 }
 
+TEST_F(ManualStepping, LetterKeysWorkOnNonLatinLayouts)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    auto* list = &child<panels::stepping::SteppingView>();
+    QTest::keyClick(list, Qt::Key_Return);
+    settle();
+    const auto type = [&](char16_t letter, quint32 scanCode) {
+        QKeyEvent event(QEvent::KeyPress, letter, Qt::NoModifier, scanCode, 0, 0, QChar(letter));
+        QCoreApplication::sendEvent(list, &event);
+        settle();
+    };
+    type(u'Р', 43); // Russian, on the key of H
+    EXPECT_THAT(listedChoices(), HasSubstr("held"));
+    type(u'Δ', 40); // Greek, on the key of D
+    EXPECT_THAT(run().session().toScenarioText().value(), HasSubstr(" drop "));
+}
+
+TEST_F(ManualStepping, TheWindowFitsAScreenOf960By540)
+{
+    beginStepping("raft nodes=5");
+    constexpr int panelAndTitle = 62;
+    EXPECT_LE(window().minimumSizeHint().width(), 960);
+    EXPECT_LE(window().minimumSizeHint().height(), 540 - panelAndTitle);
+}
+
 TEST_F(ManualStepping, HeartbeatsShareOneRow)
 {
     beginStepping("raft nodes=5 preVote=false");

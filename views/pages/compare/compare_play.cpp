@@ -1,5 +1,6 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/playback_controller.h"
+#include "views/common/theme/keys.h"
 #include "views/pages/compare/compare_page.h"
 
 #include <QActionGroup>
@@ -279,7 +280,7 @@ std::function<void()> ComparePage::commandOf(const QKeyEvent& key)
     if ((key.modifiers() & ~Qt::KeypadModifier) != Qt::NoModifier) {
         return {};
     }
-    switch (key.key()) {
+    switch (common::theme::commandKeyOf(key)) {
     case Qt::Key_Space:
     case Qt::Key_F5:
         return [this] { m_play->click(); };

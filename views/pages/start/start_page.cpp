@@ -10,6 +10,7 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollArea>
@@ -473,9 +474,36 @@ void StartPage::showSearchResults()
     m_lessons->setCurrentItem(m_lessons->topLevelItem(0));
 }
 
+/// Lets an input method, such as Pinyin, compose text in the search field while the list has the
+/// focus. The focus moves only when the text is complete, because a move ends the composition.
+bool StartPage::forwardInputMethod(QEvent& event)
+{
+    if (event.type() == QEvent::InputMethodQuery) {
+        auto& query = static_cast<QInputMethodQueryEvent&>(event);
+        QCoreApplication::sendEvent(m_search, &query);
+        const auto offset = m_search->mapTo(this, QPoint()) - m_lessons->mapTo(this, QPoint());
+        query.setValue(
+            Qt::ImCursorRectangle,
+            m_search->inputMethodQuery(Qt::ImCursorRectangle).toRect().translated(offset));
+        return true;
+    }
+    if (event.type() == QEvent::InputMethod) {
+        QCoreApplication::sendEvent(m_search, &event);
+        const auto& input = static_cast<const QInputMethodEvent&>(event);
+        if (!input.commitString().isEmpty() && input.preeditString().isEmpty()) {
+            m_search->setFocus();
+        }
+        return true;
+    }
+    return false;
+}
+
 /// Letters go to the search, and the arrows to the lessons, whichever of them has the focus.
 bool StartPage::eventFilter(QObject* watched, QEvent* event)
 {
+    if (watched == m_lessons && forwardInputMethod(*event)) {
+        return true;
+    }
     if (event->type() != QEvent::KeyPress) {
         return false;
     }

@@ -68,6 +68,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    bool forwardInputMethod(QEvent& event);
     QWidget* makeSidebar(const std::vector<StartOption>& options);
     QWidget* makeLessonArea();
     void layOutCards();

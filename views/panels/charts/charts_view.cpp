@@ -4,6 +4,7 @@
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
+#include "views/common/theme/keys.h"
 #include "views/common/theme/picture_file.h"
 #include "views/common/theme/text.h"
 
@@ -415,7 +416,7 @@ void ChartsView::resizeEvent(QResizeEvent* event)
 
 void ChartsView::keyPressEvent(QKeyEvent* event)
 {
-    switch (event->key()) {
+    switch (common::theme::commandKeyOf(*event)) {
     case Qt::Key_L:
         setLogScale(!m_log);
         break;

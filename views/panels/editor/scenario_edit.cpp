@@ -200,7 +200,9 @@ bool ScenarioEdit::eventFilter(QObject* watched, QEvent* event)
 
 void ScenarioEdit::keyPressEvent(QKeyEvent* event)
 {
-    const bool isAsked = event->key() == Qt::Key_Space && event->modifiers() == Qt::ControlModifier;
+    // Input methods take Ctrl+Space, so Alt+/ also asks for completions.
+    const bool isAsked = event->keyCombination() == (Qt::CTRL | Qt::Key_Space)
+        || (event->key() == Qt::Key_Slash && event->modifiers().testFlag(Qt::AltModifier));
     if (!isAsked) {
         QPlainTextEdit::keyPressEvent(event);
     }

@@ -1,5 +1,6 @@
 #include "views/panels/stepping/stepping_view.h"
 
+#include "views/common/theme/keys.h"
 #include "views/common/theme/text.h"
 #include "views/panels/stepping/choice_list_view.h"
 
@@ -152,7 +153,7 @@ bool SteppingView::handleKey(const QKeyEvent& event)
 {
     auto& stepper = m_run.stepper();
     const auto& state = stepper.state();
-    const int key = event.key();
+    const int key = common::theme::commandKeyOf(event);
     if (!stepper.isActive()
         || (event.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier)) != 0) {
         return false;

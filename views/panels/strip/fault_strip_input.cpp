@@ -1,5 +1,6 @@
 // What mouse and keys do in the strip.
 #include "views/common/run/selection.h"
+#include "views/common/theme/keys.h"
 #include "views/common/theme/text.h"
 #include "views/panels/strip/fault_inspector.h"
 #include "views/panels/strip/fault_strip.h"
@@ -327,7 +328,7 @@ bool FaultStrip::handleKey(const QKeyEvent& event)
         return true;
     }
     closeInspector();
-    switch (event.key()) {
+    switch (common::theme::commandKeyOf(event)) {
     case Qt::Key_Plus:
         proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, mouseStep));
         return true;

@@ -6,6 +6,7 @@
 #include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/damage.h"
+#include "views/common/theme/keys.h"
 #include "views/common/theme/text.h"
 #include "views/panels/topology/board_accessible.h"
 
@@ -206,7 +207,7 @@ void BoardView::wheelEvent(QWheelEvent* event)
 
 void BoardView::keyPressEvent(QKeyEvent* event)
 {
-    if (!*m_state || !handleKey(event->key())) {
+    if (!*m_state || !handleKey(common::theme::commandKeyOf(*event))) {
         QWidget::keyPressEvent(event);
     }
 }

@@ -44,7 +44,7 @@ CausesPanel::CausesPanel(PanelSet& panels, ClusterPanel& cluster)
     setCommand({.kind = PanelCommand::Kind::Navigate,
                 .id = "seenBy",
                 .text = tr("As seen by the selected node"),
-                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_U},
+                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_W, Qt::CTRL | Qt::SHIFT | Qt::Key_U},
                 .run = [this] { toggleObserver(); }});
 }
 

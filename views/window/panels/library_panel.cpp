@@ -22,7 +22,7 @@ LibraryPanel::LibraryPanel(PanelSet& panels)
     setCommand({.kind = PanelCommand::Kind::Show,
                 .id = "library",
                 .text = tr("Search the li&brary"),
-                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_F},
+                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_I, Qt::CTRL | Qt::SHIFT | Qt::Key_F},
                 .run = search,
                 .isInViewMenu = true});
 }

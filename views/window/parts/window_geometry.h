@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QGuiApplication>
 #include <QScreen>
 #include <QStyle>
 #include <QWidget>
@@ -16,6 +17,11 @@ inline void applyInitialGeometry(QWidget& window, const QByteArray& remembered)
     const auto title = window.style()->pixelMetric(QStyle::PM_TitleBarHeight);
     if (requested.width() > room.width() || requested.height() + title > room.height()) {
         window.setWindowState(window.windowState() | Qt::WindowMaximized);
+        if (QGuiApplication::platformName().startsWith(u"wayland")) {
+            // Wayland disconnects a maximised window that is larger than the screen. An explicit
+            // minimum replaces the layout's minimum, which can exceed a very small screen.
+            window.setMinimumSize(room / 2);
+        }
     }
     window.restoreGeometry(remembered);
 }

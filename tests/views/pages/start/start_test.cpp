@@ -2,6 +2,7 @@
 #include "views/pages/start/start_page.h"
 
 #include <QCoreApplication>
+#include <QInputMethodEvent>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -133,6 +134,27 @@ TEST(StartPage, CoreLessonsComeFirstAndTheOthersGoDeeper)
     QTest::mouseClick(lessons.viewport(), Qt::LeftButton, {},
                       lessons.visualItemRect(lessons.topLevelItem(1)).center());
     EXPECT_EQ(expected.count(), 0);
+}
+
+TEST(StartPage, AnInputMethodComposesTheSearchWhileTheListHasTheFocus)
+{
+    Page shown;
+    auto& page = shown.page;
+    page.setPaths(pathsWithTopics());
+    page.takeFocus();
+    QInputMethodQueryEvent query(Qt::ImEnabled);
+    QCoreApplication::sendEvent(&page.lessons(), &query);
+    EXPECT_TRUE(query.value(Qt::ImEnabled).toBool());
+
+    QInputMethodEvent composing(QStringLiteral("xuan ju"), {});
+    QCoreApplication::sendEvent(&page.lessons(), &composing);
+    EXPECT_EQ(page.focusWidget(), &page.lessons()) << "a move would end the composition";
+    QInputMethodEvent composed;
+    composed.setCommitString(QStringLiteral("选举"));
+    QCoreApplication::sendEvent(&page.lessons(), &composed);
+    EXPECT_EQ(page.search().text(), QStringLiteral("选举"));
+    EXPECT_EQ(page.focusWidget(), &page.search());
+    EXPECT_EQ(titlesOn(page), QStringList{"An election"});
 }
 
 TEST(StartPage, TypingSearchesAndTopicsRankFirst)

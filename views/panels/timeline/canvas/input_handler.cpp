@@ -1,6 +1,7 @@
 #include "views/panels/timeline/canvas/input_handler.h"
 
 #include "views/common/run/stepping/manual_stepper.h"
+#include "views/common/theme/keys.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>
@@ -235,13 +236,14 @@ bool InputHandler::gesture(const QNativeGestureEvent& event)
 
 bool InputHandler::keyPress(const QKeyEvent& event)
 {
-    return selectionKey(event) || viewKey(event.key()) || pickingKey(event.key());
+    const int key = common::theme::commandKeyOf(event);
+    return selectionKey(event) || viewKey(key) || pickingKey(key);
 }
 
 bool InputHandler::selectionKey(const QKeyEvent& event)
 {
     const bool control = event.modifiers() & Qt::ControlModifier;
-    switch (event.key()) {
+    switch (common::theme::commandKeyOf(event)) {
     case Qt::Key_Left:
     case Qt::Key_Right:
         m_selector.stepEvents(event.key() == Qt::Key_Left ? -1 : 1,

@@ -189,7 +189,15 @@ void MemberWriter::sortExcerpts(std::vector<MemberLine*>& lines)
     auto time = Duration::min();
     std::vector<std::pair<Duration, std::size_t>> byTime;
     for (const auto& excerpt : excerpts) {
-        time = excerpt.first ? excerpt.first->time : time;
+        // The order of a file stands unless the timestamps contradict it. For example, "10:00:00"
+        // may follow "10:00:00.400".
+        const bool mayFollow = excerpt.number > 0 && excerpt.first
+            && excerpts[excerpt.number - 1].lines.front()->location.input
+                == excerpt.lines.front()->location.input
+            && excerpt.first->time + excerpt.first->resolution > time;
+        if (excerpt.first) {
+            time = mayFollow ? std::max(time, excerpt.first->time) : excerpt.first->time;
+        }
         byTime.emplace_back(time, excerpt.number);
     }
     std::ranges::sort(byTime);

@@ -207,13 +207,15 @@ private:
     /// Drops an inferred term unless it is reliable. An inferred column may hold the term of a
     /// message, or the term before a change. So the term counts only in the first line of a
     /// leadership that has a term. If that line has no role, its term must equal the last term
-    /// before the win. A term from a JSON key also counts in each line that changes the role.
+    /// before the win. A term from a JSON key also counts in each line that changes the role, and a
+    /// `term=` prefix counts in each line of a follower.
     void weighTerm(analysis::checkers::raft::NodeFact& fact, const RaftFacts& reported)
     {
         auto& member = m_members[fact.node];
         const bool changesRole =
             reported.role && std::exchange(member.role, reported.role) != reported.role;
-        const bool isGuess = reported.termIsGuess && !(reported.termIsKey && changesRole);
+        const bool isGuess =
+            reported.termIsGuess && !reported.termIsPrefix && !(reported.termIsKey && changesRole);
         const bool saysLeader = fact.role == analysis::checkers::raft::Role::Leader;
         if (fact.role) {
             member.lacksTerm =

@@ -130,6 +130,11 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
     } else if (const LeaderSighting sighting{nodeOf(MeaningSlot::SeenLeader), eventRef, line,
                                              term.has_value()};
                !sighting.node.empty()) {
+        // Where the nodes' lines name their writer, a line without one comes from another program.
+        // For example, a test prints its variable "leader1".
+        if (writer.empty() && !m_names.empty()) {
+            return;
+        }
         if (term && !role && parsedLine[MeaningSlot::SeenLeader] == ownNode) {
             note(m_stated[*term], sighting);
         }

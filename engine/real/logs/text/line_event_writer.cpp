@@ -30,6 +30,20 @@ std::optional<std::uint64_t> countIn(std::string_view text)
         : std::nullopt;
 }
 
+/// Returns true if the line's first term has the key `term=` and stands before the role, as in
+/// "[term=3] became follower". Such a term is the writer's own, and not that of a message.
+bool hasTermPrefix(const ParsedLine& line)
+{
+    constexpr std::string_view key = "term=";
+    const auto role = line[MeaningSlot::Role];
+    const auto text = inLowerCase(line.searched);
+    const auto at = text.find("term");
+    return at != text.npos && text.compare(at, key.size(), key) == 0
+        && (at == 0 || text[at - 1] == ' ' || text[at - 1] == '[' || text[at - 1] == '(')
+        && line[MeaningSlot::Term].data() == line.searched.data() + at + key.size()
+        && text.find(inLowerCase(role)) > at;
+}
+
 bool hasCauses(const Mapping& mapping)
 {
     return std::ranges::any_of(mapping.rules, [](auto& rule) { return !rule.cause.empty(); });
@@ -335,6 +349,10 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
     facts.termIsGuess = line.isGuessed(MeaningSlot::Term);
     facts.termIsKey =
         std::ranges::count(m_mapping->fields, "term", &MeaningAssignment::meaning) > 0;
+    // A candidate's prefix may have the term before its campaign, and in a test's output the nodes
+    // of an earlier test may still write.
+    facts.termIsPrefix = facts.termIsGuess && facts.role == RaftRole::Follower
+        && m_mapping->end.empty() && hasTermPrefix(line);
     if (author == Author::Either) {
         facts.vote.reset();
     } else if (author == Author::NodeAfterOld) {

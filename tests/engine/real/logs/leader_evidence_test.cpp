@@ -51,6 +51,41 @@ TEST(LeaderEvidence, MessagesShowWhoLeadsATerm)
     }
 }
 
+TEST(LeaderEvidence, ALineWithoutANodeNamesNoLeader)
+{
+    const auto summariesWith = [](std::string_view line) {
+        return ForeignRun(
+                   fmt::format(
+                       "2026-02-03 09:00:01.000 SRV[0] TERM[1] sleeps\n"
+                       "2026-02-03 09:00:01.400 SRV[2] TERM[1] request vote from[1] with term[2]\n"
+                       "2026-02-03 09:00:01.401 SRV[1] TERM[2] wakes up\n"
+                       "2026-02-03 09:00:01.402 SRV[0] TERM[2] wakes up\n"
+                       "2026-02-03 09:00:02.000 {}\n"
+                       "2026-02-03 09:00:02.300 SRV[2] TERM[2] sleeps\n",
+                       line))
+            .summaries();
+    };
+    EXPECT_THAT(summariesWith("SRV[2] TERM[2] follows leader 1"), Contains(StartsWith("n1 leads")));
+    EXPECT_EQ(summariesWith("the test connects leader1"), Text{});
+}
+
+TEST(LeaderEvidence, ATermPrefixShowsThatAFollowersTermFalls)
+{
+    const auto suspectsWith = [](std::string_view last) {
+        return ForeignRun(fmt::format("2026-05-04 09:00:00.000 s1 INFO [term=8] became candidate\n"
+                                      "2026-05-04 09:00:01.000 s1 INFO [term=8] became leader\n"
+                                      "2026-05-04 09:00:03.000 s2 INFO [term=9] became candidate\n"
+                                      "2026-05-04 09:00:04.000 s2 INFO [term=9] became leader\n"
+                                      "2026-05-04 09:00:05.000 s1 INFO [term=9] became follower\n"
+                                      "2026-05-04 09:00:06.000 s1 INFO {}\n",
+                                      last))
+            .unchecked(true);
+    };
+    EXPECT_EQ(suspectsWith("[term=3] became follower"), Text{"No term falls at 6"});
+    EXPECT_EQ(suspectsWith("[term=10] became follower"), Text{});
+    EXPECT_EQ(suspectsWith("became follower, and dropped a message with term=3"), Text{});
+}
+
 TEST(LeaderEvidence, AWinCountsWithoutAColumnOfNodes)
 {
     const auto* other = "the store is saved";

@@ -41,6 +41,19 @@ TEST(PastedLogs, SentencesAreFoundBehindAnyPrefix)
     EXPECT_THAT(docker.summaries(), ElementsAre(StartsWith("aaaaaaaaaaaa won term 5")));
 }
 
+TEST(PastedLogs, AFileKeepsItsOrderWithinThePrecisionOfItsTimestamps)
+{
+    const auto linesWith = [](std::string_view second) {
+        return linesOfRun(runOfText(
+            fmt::format("2026-03-04 10:00:05.400100 I | raft: b2 became follower at term 1\n"
+                        "cache warmed\n"
+                        "raft2026/03/04 10:00:0{} INFO: b2 became follower at term 4\n",
+                        second)));
+    };
+    EXPECT_THAT(linesWith("5"), ElementsAre(HasSubstr("term 1"), HasSubstr("term 4")));
+    EXPECT_THAT(linesWith("4"), ElementsAre(HasSubstr("term 4"), HasSubstr("term 1")));
+}
+
 TEST(PastedLogs, APrefixTellsWhoseShutdownItIs)
 {
     const std::string form = "2026-03-01 12:00:{0:09.6f} I | raft: {2}\n";

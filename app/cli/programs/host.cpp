@@ -235,9 +235,9 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
     for (std::size_t i = 0; i < std::min(violations.size(), maxViolationsShown); ++i) {
         const auto& violation = violations[i];
         const bool named = !violation.explanation.anomaly.empty(); // in its text
-        std::cout << fmt::format("  {}{}{}\n{}", named ? "" : violation.rule + ": ", violation.text,
-                                 eventLocationText(*run.trace, violation.event),
-                                 explanationText(violation.explanation));
+        std::cout << fmt::format(
+            "  {}{}{}\n{}", named ? "" : "'" + violation.rule + "' is violated: ", violation.text,
+            eventLocationText(*run.trace, violation.event), explanationText(violation.explanation));
     }
     if (violations.size() > maxViolationsShown) {
         std::cout << fmt::format("  … and {} more\n", violations.size() - maxViolationsShown);

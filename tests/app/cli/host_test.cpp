@@ -39,7 +39,7 @@ TEST_F(HostTest, APartitionShowsTheMistake)
     const auto wrong = host(options + "--record " + at("lost.lightcone"), "broadcast_once.py");
     EXPECT_EQ(wrong.status, 1) << wrong.err;
     EXPECT_THAT(wrong.out, StartsWith("FAILED: "));
-    EXPECT_THAT(wrong.out, HasSubstr("no value is lost: "));
+    EXPECT_THAT(wrong.out, HasSubstr("'no value is lost' is violated: "));
     const auto drops = cli("show " + at("lost.lightcone")
                            + " --where 'msg is tell and msg.value >= 0 and reason == cut'");
     EXPECT_EQ(drops.status, 0) << drops.err;

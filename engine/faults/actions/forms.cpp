@@ -85,7 +85,18 @@ std::optional<WordReader> findSuffix(const WordReader& words, std::string_view k
 bool canHaveSuffix(const WordReader& words)
 {
     const auto* card = findVerb(words.peek());
-    return card != nullptr && card->verb != Verb::Request;
+    if (card == nullptr || card->verb != Verb::Request) {
+        return card != nullptr;
+    }
+    // The body of a request can have any words. So its suffix must follow the client or the
+    // receiver, as in `request slow 10 to b1 for 1s`.
+    auto suffix = findSuffix(words, "for");
+    suffix = suffix ? suffix : findSuffix(words, "every");
+    if (!suffix || suffix->wordIndex() < words.wordIndex() + 4) {
+        return false;
+    }
+    const auto side = words.at(suffix->wordIndex() - 2);
+    return side == "to" || side == "from";
 }
 
 void ruleOption(WordReader& words, AddRule& rule)

@@ -39,13 +39,16 @@ void Interpreter::scheduleEnd(std::size_t line, std::uint32_t occurrence, RunPor
     if (!written.length) {
         return;
     }
-    const auto& active = *port.activeFaults();
-    const auto& injected = *active.newest();
-    m_faultSteps.insert({laterBy(port.now(), *written.length), false, line, occurrence,
-                         injected.start,
-                         std::make_shared<const parser::Act>(
-                             withHitNodes(std::get<parser::Act>(written.statement), injected.action,
-                                          active.ledger().layout()))});
+    FaultStep end{laterBy(port.now(), *written.length), false, line, occurrence};
+    end.fault = std::make_shared<const parser::Act>(std::get<parser::Act>(written.statement));
+    if (!m_lines[line].repair) { // The ledger does not know a protocol's own faults.
+        const auto& active = *port.activeFaults();
+        const auto& injected = *active.newest();
+        end.start = injected.start;
+        end.fault = std::make_shared<const parser::Act>(
+            withHitNodes(*end.fault, injected.action, active.ledger().layout()));
+    }
+    m_faultSteps.insert(std::move(end));
     m_states[line].decidedAt = {};
 }
 
@@ -85,11 +88,13 @@ void Interpreter::endFault(const FaultStep& step, RunPort& port)
         addWarning({written.position.line, port.last(),
                     fmt::format("'{}' had nothing to end: {}", toText(repair), why)});
     };
-    OldRepairStep repair{ledger.endingOf(*step.fault, step.start)};
-    if (m_options.oldRepairs) {
+    const auto& request = m_lines[step.line].repair;
+    OldRepairStep repair{request ? parser::Act(*request)
+                                 : ledger.endingOf(*step.fault, step.start)};
+    if (m_options.oldRepairs && !request) {
         std::vector<TimedFault> others;
         for (const auto& other : m_faultSteps) {
-            if (!other.starts) {
+            if (!other.starts && other.start) {
                 others.push_back({other.fault.get(), other.at > port.now()});
             }
         }

@@ -385,8 +385,8 @@ void addLength(Line& line, Duration length, SourcePosition where)
         load->settings.push_back({"duration", toScenarioText(length), where, where});
     } else if (line.when && line.when->kind == LineTiming::Kind::Event) {
         throw failAt(where, "'for' cannot be combined with 'at #'");
-    } else if (repairOf(act)) {
-        line.length = length;
+    } else if (repairOf(act) || std::holds_alternative<faults::actions::Request>(act)) {
+        line.length = length; // For a request, planLine() checks the protocol's card.
     } else {
         throw failAt(where,
                      std::holds_alternative<AddRule>(act)

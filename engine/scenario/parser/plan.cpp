@@ -10,6 +10,7 @@
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/real_systems.h"
+#include "engine/scenario/parser/request_repairs.h"
 #include "engine/scenario/parser/stage_director.h"
 #include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/scenario/parser/suggestion.h"
@@ -323,6 +324,22 @@ Result<PlanPtr> withPlannedLines(std::shared_ptr<Plan> plan)
     return PlanPtr(std::move(plan));
 }
 
+/// Returns the request that ends a request with `for`.
+Result<faults::actions::Request>
+endOfRequest(const Plan& plan, const faults::actions::Request& request, SourcePosition where)
+{
+    auto repair = repairOfRequest(request, repairRequestsOf(plan.about.card));
+    if (!repair) {
+        return fail("'" + request.body.text + "' is not a fault that can end; remove 'for'",
+                    where.line, where.column);
+    }
+    // A role or a query could select another node when the fault ends.
+    if (!request.to || request.to->query || !plan.about.names().find(request.to->source.text)) {
+        return fail("expected 'to' and the name of a node before 'for'", where.line, where.column);
+    }
+    return std::move(*repair);
+}
+
 } // namespace
 
 Result<PlannedLine> planLine(const Plan& plan, Line line)
@@ -339,6 +356,14 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             auto error = bound.error();
             error.message += request.empty() ? "" : "; " + request;
             return error;
+        }
+        if (const auto* request = std::get_if<faults::actions::Request>(act);
+            request != nullptr && planned.line.length) {
+            auto repair = endOfRequest(plan, *request, planned.line.position);
+            if (!repair) {
+                return repair.error();
+            }
+            planned.repair = std::move(*repair);
         }
         planned.warning = punctuationWarning(*act, plan);
         if (planned.warning.empty()) {

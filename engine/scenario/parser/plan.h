@@ -29,6 +29,8 @@ struct PlannedLine
         about{}; ///< for say and ask: each focus target's query, about events or each node
     std::optional<std::size_t> invariant{}; ///< for `expect broken` with a name
     std::string warning{}; ///< about a word that is valid, but probably unintended
+    /// For a request with `for`: the request that ends the fault.
+    std::optional<faults::actions::Request> repair{};
 };
 
 /// Maps each name that a `let` line defines to the name of its node.

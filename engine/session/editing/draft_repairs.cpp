@@ -47,7 +47,9 @@ Result<void> ScenarioDraft::setEnd(FaultLines& lines, Instant to, bool repeats)
         if (lines.repair) {
             (*std::exchange(lines.repair, std::nullopt))->erase();
         }
-        if (!isRequest) { // a request can only be replaced by another that starts at `to`
+        if (isRequest) { // Another request starts at `to`, and replaces this one.
+            start->setLength(std::nullopt);
+        } else {
             if (start->isManual()) {
                 pinFrom(start->begin);
             }

@@ -2,7 +2,7 @@
 
 #include "engine/faults/actions/repair.h"
 #include "engine/faults/actions/verbs.h"
-#include "engine/trace/card_rows.h"
+#include "engine/scenario/parser/request_repairs.h"
 
 #include <algorithm>
 
@@ -10,28 +10,17 @@ namespace lightcone::session {
 
 RepairRules::RepairRules(const trace::RunInfo& about)
     : m_ledger(about)
+    , m_repairRequests(scenario::parser::repairRequestsOf(about.card))
 {
-    for (const auto& row : about.card.pictures.episodes) {
-        if (const auto request = trace::fieldPathOf(row, "repair"); !request.empty()) {
-            m_repairRequests.emplace_back(request);
-        }
-    }
 }
 
 std::optional<faults::actions::Act> RepairRules::repairFor(const faults::actions::Act& fault) const
 {
-    using faults::actions::splitVerb;
     const auto* request = std::get_if<faults::actions::Request>(&fault);
     if (request == nullptr) {
         return repairOf(fault);
     }
-    for (const auto& body : m_repairRequests) {
-        if (body != request->body.text
-            && splitVerb(body).word == splitVerb(request->body.text).word) {
-            return faults::actions::Request{{body}, request->from, request->to};
-        }
-    }
-    return std::nullopt;
+    return scenario::parser::repairOfRequest(*request, m_repairRequests);
 }
 
 bool RepairRules::isRepair(const faults::actions::Act& act) const

@@ -113,6 +113,19 @@ TEST_F(WholeFault, AFullDiskKeepsItsRestart)
     EXPECT_EQ(edited("", add), "at 1s disk n1 full for 500ms\n");
 }
 
+TEST_F(WholeFault, AProtocolsFaultWithALengthIsMovedEndedAndDeleted)
+{
+    m_cluster = "cluster load_balancer seed=1\n";
+    const std::string slow = "at 1s request slow 10 to b1 for 1s\n";
+    EXPECT_EQ(edited(slow, becomes("request slow 5 to b2", 1200, 1700)),
+              "at 1.2s request slow 5 to b2\nat 1.7s request slow 1 to b2\n");
+    ASSERT_EQ(m_faults.size(), 1U);
+    EXPECT_EQ(m_faults.at(0).to(), instantAtMs(1700));
+    EXPECT_EQ(edited(slow, added("request slow 1 to b1", 1500)),
+              "at 1s request slow 10 to b1 for 500ms\n");
+    EXPECT_EQ(edited(slow, DeleteFault{}), "");
+}
+
 TEST_F(WholeFault, AProtocolsFaultKeepsItsRepairAndItsKindOfNode)
 {
     m_cluster = "cluster load_balancer seed=1\n";

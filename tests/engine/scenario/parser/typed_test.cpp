@@ -138,6 +138,30 @@ TEST(FaultWithLength, IsTheFaultAndItsRepairAtThatTime)
     }
 }
 
+TEST(FaultWithLength, EndsAProtocolsOwnFaultWithItsRequest)
+{
+    const std::string cluster = "cluster load_balancer\nload rate=20/s\nat 400ms request ";
+    for (const auto& [fault, repair] :
+         {std::pair("slow 10 to b1", "slow 1 to b1"),
+          std::pair("fail 0.5 to b2 from c1", "fail 0 from c1 to b2")}) {
+        const auto typed = typedRun(cluster + fault + " for 300ms\nat 1s stop");
+        const auto meant =
+            typedRun(cluster + fault + "\nat 700ms request " + repair + "\nat 1s stop");
+        EXPECT_EQ(trace::traceHash(*typed.trace), trace::traceHash(*meant.trace)) << fault;
+        EXPECT_THAT(typed.run->warnings(), testing::IsEmpty()) << fault;
+    }
+    const auto errorOf = [&](const std::string& request) {
+        const auto plan = typedPlan(cluster + request);
+        return plan ? "" : plan.error().message;
+    };
+    EXPECT_EQ(errorOf("drain b1 to lb1 for 1s"),
+              "'drain b1' is not a fault that can end; remove 'for'");
+    EXPECT_EQ(errorOf("slow 10 to (id == b1) for 1s"),
+              "expected 'to' and the name of a node before 'for'");
+    EXPECT_THAT(errorOf("slow 10 to b1 for 1s every 2s times 2"),
+                testing::StartsWith("'every' is only allowed"));
+}
+
 TEST(FaultWithLength, EndsOnTheNodeThatItHitWhateverTheLinesWaitFor)
 {
     // n3 leads first.

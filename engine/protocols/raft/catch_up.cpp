@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
-// A lagging follower gets its entries or its snapshot through a kv::Feed, which limits the bytes in
-// flight. So heartbeats do not queue up behind the data, only lost data is sent twice, and log
-// compaction waits for the follower.
+// A lagging follower gets its entries or its snapshot through a kv::Feed, a flow-controlled
+// transfer that limits the bytes in flight. The limit keeps heartbeats from queueing up behind the
+// data. With a feed, the leader also resends only data that was lost, and postpones log compaction
+// while the follower needs the entries.
 namespace lightcone::protocols::raft {
 
 /// Opens or updates the follower's feed. A feed opens after a rejection or a long time without a
@@ -21,7 +22,7 @@ void Raft::updateFeed(const Moment& moment, NodeId follower, bool hasRejected)
 }
 
 /// Returns true if new entries must go through the follower's feed. A follower that is only
-/// slightly behind gets them together with the other followers.
+/// slightly behind gets new entries in the same broadcast as the other followers.
 bool Raft::waitsForFeed(NodeId follower)
 {
     const auto* feed = m_feeds.find(follower);
@@ -39,8 +40,8 @@ std::size_t Raft::probeLength(Index next) const
     return kv::portionOf(m_log, next - m_logStart, parameters().maxBatch, kv::Feed::little).count;
 }
 
-/// Records in the feed as many entries from `next` on as fit into its window, and returns their
-/// number.
+/// Records the entries from `next` on as sent, as far as they fit into the feed's window. Returns
+/// the number of these entries, which the caller must send.
 std::size_t Raft::feedEntries(const Moment& moment, kv::Feed& feed, Index next)
 {
     const auto portion =

@@ -13,8 +13,9 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     const bool wasLeader = isLeader();
     if (term != m_term) {
         out.applies("takesHigherTerm", m_term, term);
-        // A pre-candidate already has its own reason for having no leader, and the higher term may
-        // come from an old election.
+        // Mark the higher term as the reason why this node has no leader. A pre-candidate keeps its
+        // earlier reason unless it votes now, because the higher term may come from an old
+        // election.
         if (m_role != Role::PreCandidate || vote) {
             out.learns(subjects::leader, "term");
         }
@@ -22,7 +23,7 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     if (wasLeader) {
         out.note("steps down as leader of term {}", m_term);
         redirectPending(leader, out);
-        persistNewEntries(out); // A follower must have handed all its entries to its disk.
+        persistNewEntries(out); // A follower's whole log must have been handed to its disk.
         m_gathers = false;
         m_nextIndex.clear();
         m_matchIndex.clear();
@@ -119,8 +120,8 @@ void Raft::startElection(const Moment& moment, Out& out)
         return;
     }
     if (isBoundByLease(moment)) {
-        // An election timeout lasts longer than the promise not to vote. So this happens only if a
-        // user fires the timer early.
+        // An election timeout lasts longer than the node's promise not to vote during its leader's
+        // lease. So this branch runs only if a user fires the timer early.
         out.note("begins no election: its leader may hold a lease that relies on it");
         out.applies("honoursLease");
         resetElectionTimer(moment, out);
@@ -144,8 +145,8 @@ void Raft::suspectLeader(Out& out)
     if (!harmless || m_role != Role::Follower || !m_leader) {
         return;
     }
-    // All followers notice the closed connection at once. They take turns, so that they do not
-    // split the vote.
+    // All followers notice the closed connection at the same time. Their timeouts are staggered by
+    // node id, so that they do not split the vote.
     const auto turn = std::ranges::count_if(
         otherVoters(), [&](NodeId other) { return other != m_leader && other < self(); });
     out.note("suspects n{}: the connection to it has closed", m_leader.value);
@@ -193,7 +194,7 @@ void Raft::countVotes(const Moment& moment, Out& out)
 
 void Raft::onMessage(const Moment& moment, NodeId from, const RequestPreVote& message, Out& out)
 {
-    // §9.6: the conditions of a real vote, without its effects.
+    // §9.6: a pre-vote has the same conditions as a real vote, but changes no state on this node.
     // Rule: grantsPreVote
     const bool granted = message.term > m_term && !hasRecentLeader(moment)
         && isUpToDate(message.lastLogTerm, message.lastLogIndex);
@@ -321,7 +322,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Vote& message, Out
 void Raft::resetElectionTimer(const Moment& moment, Out& out)
 {
     if (mayCampaign()) {
-        // §3.4: random, so that candidates rarely split the vote.
+        // §3.4: the timeout is random, so that candidates rarely split the vote.
         out.arm(
             Timer::Election,
             moment.dice.between(parameters().electionTimeoutLow, parameters().electionTimeoutHigh));
@@ -330,8 +331,8 @@ void Raft::resetElectionTimer(const Moment& moment, Out& out)
     }
 }
 
-/// The term and the vote must survive a crash. Otherwise a server could vote twice in one term, and
-/// two candidates could win that term.
+/// Writes the term and the vote to disk. If a crash could erase them, a server could vote twice in
+/// one term, and two candidates could win that term.
 void Raft::persistHardState(Out& out)
 {
     out.write(SetHardState{m_term, hasBug(Mistake::ForgetsVote) ? NodeId{} : m_votedFor});
@@ -342,7 +343,8 @@ bool Raft::hasRecentLeader(const Moment& moment) const
     if (!parameters().checkQuorum) {
         return false;
     }
-    // If the clock was set back, the age of the leader's last message is unknown.
+    // If the clock was set back, the age of the leader's last message is unknown, and the message
+    // does not count as recent.
     return isLeader()
         || (m_heardLeaderAt && moment.now >= *m_heardLeaderAt
             && moment.now < *m_heardLeaderAt + parameters().electionTimeoutLow);
@@ -355,9 +357,10 @@ bool Raft::isBoundByLease(const Moment& moment) const
     return parameters().readMode == ReadMode::Lease && hasRecentLeader(moment);
 }
 
-/// Returns true if a lease of an earlier term forbids a vote in the current term. A late response
-/// can raise this node's term after the node has renewed a lease, and the promise not to vote
-/// outlasts the term. Once the new term has a leader, a vote in that term cannot elect anybody.
+/// Returns true if the lease of an earlier term's leader forbids a vote in the current term. For
+/// example, this node renews the lease of the leader of term 4, and then a late response raises its
+/// term to 5. The node's promise not to vote still holds in term 5. The check ends once term 5 has
+/// a leader, because a vote in that term can then elect nobody else.
 bool Raft::isBoundByEarlierLease(const Moment& moment) const
 {
     return isBoundByLease(moment) && !m_leader && !hasBug(Mistake::LeaseGuardsOnlyHigherTerms)
@@ -366,7 +369,8 @@ bool Raft::isBoundByEarlierLease(const Moment& moment) const
 
 bool Raft::isUpToDate(Term lastLogTerm, Index lastLogIndex) const
 {
-    // §3.6.1: the last term decides, and the length breaks a tie.
+    // §3.6.1: the log with the higher last term is more up to date. If the last terms are equal,
+    // the longer log is.
     return lastLogTerm != lastTerm() ? lastLogTerm > lastTerm() : lastLogIndex >= lastIndex();
 }
 

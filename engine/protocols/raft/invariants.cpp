@@ -10,9 +10,9 @@
 #include <map>
 #include <utility>
 
-// The five properties of figure 3.2, and the properties that clients rely on. Each invariant
-// examines only the changes on the node that has just made a step, so that the cost of a step does
-// not grow with the log.
+// This file checks the five properties of figure 3.2, and the properties that clients rely on. Each
+// invariant examines only the changes on the node that has just made a step, so that the cost of a
+// step does not grow with the log.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -22,9 +22,9 @@ using node::Sight;
 using node::Verdict;
 using Step = node::Step<Raft>;
 
-/// Returns true if one of the node's configurations has a single voter, which is its own majority.
-/// Such a node's decisions count only once they are on its disk: the step does not wait for the
-/// write, but no message leaves before it.
+/// Returns true if one of the node's configurations has a single voter. That voter is a majority by
+/// itself, so it can win an election or commit before its disk write completes. The invariants
+/// count such a decision only once it is durable, because no message reveals it before then.
 inline bool isAlone(const Raft& machine)
 {
     bool alone = false;
@@ -119,7 +119,7 @@ public:
             return std::nullopt;
         }
         if (isAlone(machine) && step.disk().term < machine.term()) {
-            return std::nullopt; // its own vote, the only one, is not durable yet
+            return std::nullopt; // The sole voter's vote for itself is not durable yet.
         }
         m_led[step.place()] = machine.term();
         const auto [found, fresh] = m_leaders.emplace(machine.term(), step.node());
@@ -354,13 +354,13 @@ private:
         }
         m_committedLog.extend(machine, committed);
         if (m_committedLog.first() > known) {
-            m_inTerm.clear(); // m_committedLog has restarted at a later index
+            m_inTerm.clear(); // m_committedLog has skipped a gap and dropped its older entries.
         }
         m_inTerm.resize(m_committedLog.last() + 1 - m_committedLog.first(), machine.term());
         if (machine.term() >= m_newest) {
             return std::nullopt;
         }
-        // A node already leads a later term: its log must contain the entry too.
+        // If another node already leads a later term, its log must contain the new entries too.
         for (const auto& other : step.nodes()) {
             if (other.node == nullptr) {
                 continue;
@@ -471,7 +471,7 @@ public:
 
 private:
     /// Returns true if the reply belongs to a command whose entry a snapshot replaced in the same
-    /// step. Reads leave no session, so they never match.
+    /// step. Returns false for a read, because reads are not recorded in the client's session.
     static bool isCommand(const Raft& machine, RequestId request, const kv::Result& result)
     {
         return machine.store().isPast(request) || result.outcome == kv::Outcome::Stale
@@ -559,8 +559,9 @@ private:
         return now;
     }
 
-    /// Returns true if a node that has executed every entry which the read must see would return
-    /// the same result. In that case the responding node misses only changes to other keys.
+    /// Returns true if a node that has applied every entry which was committed when the read
+    /// arrived would return the same result. The responding node then lags only in changes to other
+    /// keys.
     static bool isStillRight(const Step& step, const WaitingRead& read, const kv::Result& result)
     {
         return read.key
@@ -632,7 +633,7 @@ private:
         for (const auto& sight : step.nodes()) {
             const bool holds = sight.disk != nullptr
                 && node::durableOf<Raft>(*sight.disk).hasEntry(index, machine.termAt(index));
-            if (holds || step.isReplaced(sight.id)) { // The lost disk may have had the entry.
+            if (holds || step.isReplaced(sight.id)) { // A replaced disk may have had the entry.
                 holders.insert(sight.id);
             }
         }

@@ -3,8 +3,9 @@
 
 #include <algorithm>
 
-// Marks record what a node waits for and why, so that delays and failures can be explained. This
-// file has the marks that take more than a line; card_episodes.cpp has their texts.
+// Marks are trace annotations that record what a node waits for and why, so that delays and
+// failures can be explained. This file has the marks that take more than a line of code. The texts
+// that users see for them are in card_episodes.cpp.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -42,7 +43,7 @@ void Raft::markTimeout(const Moment& moment, Out& out) const
         return;
     }
     if (m_leader && m_heardLeaderAt) {
-        // The clock may have jumped since the last heartbeat.
+        // Clamp the time since the last heartbeat, because the clock may have jumped.
         out.misses(subjects::leader, "heartbeat", m_leader,
                    std::clamp(moment.now - *m_heardLeaderAt, parameters().electionTimeoutLow,
                               parameters().electionTimeoutHigh));
@@ -61,8 +62,8 @@ void Raft::markLeaderless(Out& out) const
     }
 }
 
-/// Marks the beginning of a round. No single number describes the two majorities of joint
-/// consensus.
+/// Marks the beginning of a round of requests to the voters. Joint consensus needs two majorities,
+/// which no single quorum size describes, so the mark then has the quorum size 0.
 void Raft::markRound(node::Subject round, Out& out) const
 {
     if (!out.isMarking()) {
@@ -78,7 +79,7 @@ void Raft::markRound(node::Subject round, Out& out) const
     out.beginsRound(round, voters, 0);
 }
 
-/// The replies of learners count for no round.
+/// Marks the peer's reply as counting towards the round's quorum, unless the peer has no vote.
 void Raft::markReply(node::Subject round, NodeId peer, Out& out) const
 {
     if (out.isMarking()
@@ -113,8 +114,8 @@ void Raft::markVote(NodeId voter, Out& out) const
     }
 }
 
-/// Returns the voters that a mark should name. Joint consensus needs two majorities; the mark names
-/// the set whose majority has not responded for longer.
+/// Returns the voters that a mark should name. In joint consensus, returns the old or the new
+/// voters, depending on whose majority has acknowledged fewer heartbeat rounds.
 const NodeSet& Raft::slowerVoters() const
 {
     const auto roundOf = [&](NodeId voter) {
@@ -143,8 +144,8 @@ void Raft::markMajority(RequestId id, Awaited awaited, Out& out) const
 }
 
 /// Marks the unresponsive voters as the reason why a request waits for a follower that is catching
-/// up. No message to that follower is lost or late: the request depends on it only because other
-/// voters do not respond.
+/// up. For example, n2 is down, so the leader n1 needs the lagging n3 for a majority. The mark
+/// blames n2, because no message to n3 is lost or late.
 void Raft::markBehind(RequestId id, Out& out) const
 {
     const auto answers = [&](NodeId voter) {
@@ -161,8 +162,8 @@ void Raft::markBehind(RequestId id, Out& out) const
     }
 }
 
-/// Marks that the follower has stored the entries in (after, last]. Uncommitted entries go on
-/// waiting for other followers.
+/// Marks that the follower has stored the entries in (after, last]. The requests of entries that
+/// are still uncommitted keep waiting for the other followers.
 void Raft::markStored(NodeId follower, Index after, Index last, Out& out) const
 {
     for (auto index = std::max(after, m_commitIndex) + 1; index <= std::min(last, lastIndex());
@@ -179,7 +180,8 @@ void Raft::markStored(NodeId follower, Index after, Index last, Out& out) const
     }
 }
 
-/// Marks the unresponsive voters as the subject's reason if the remaining voters are no majority.
+/// Marks the unresponsive voters as the reason for the subject's failure, if the responsive voters
+/// do not form a majority.
 void Raft::markSilence(const Moment& moment, node::Subject subject, const NodeSet& voters,
                        Out& out) const
 {
@@ -214,8 +216,9 @@ void Raft::markChange(Out& out) const
     }
 }
 
-/// Marks why a request is turned away: an operator's leadership transfer or change of members is in
-/// progress. The request also inherits whatever delays that operation.
+/// Marks why a request is refused or redirected: an operator's leadership transfer or change of
+/// members is in progress. Any fault that delays that operation becomes a cause for the request
+/// too.
 void Raft::markBusy(RequestId id, Out& out) const
 {
     if (m_transfer) {

@@ -10,7 +10,8 @@ namespace lightcone::protocols::raft {
 namespace {
 
 constexpr std::uint32_t maxCatchUpRounds = 10; // §4.2.1
-constexpr int silentTimeouts = 10; // election timeouts without a response from a new server
+// Catch-up is aborted if a new server has not responded for this many election timeouts.
+constexpr int silentTimeouts = 10;
 
 NodeSet without(NodeSet nodes, const NodeSet& gone)
 {
@@ -77,7 +78,7 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
 {
     if (m_change && m_change->voters == voters) {
         out.applies("takesChange");
-        m_change->request = id; // A retry, or a change that an earlier leader began.
+        m_change->request = id; // The request is a retry, or repeats an earlier leader's change.
         out.learns(subjects::change, "");
         markChange(out);
         return;
@@ -119,7 +120,8 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
     const auto learners = next.learners;
     for (const auto node : m_change->voters) {
         if (!next.voters.contains(node)) {
-            // A leader that is about to be removed can be asked to stay. It need not catch up.
+            // The node can be this leader, if a request keeps it as a voter while its removal is in
+            // progress. The leader does not need to catch up.
             m_change->catchUp[node] = CatchUp{1, lastIndex(), moment.now, node == self()};
             next.learners.insert(node);
         }
@@ -184,12 +186,12 @@ bool Raft::hasCommittedInTerm() const
 void Raft::continueMemberChange(const Moment& moment, Out& out)
 {
     if (m_transfer) {
-        // Do not append entries now: voters with an entry that the successor does not have would
-        // not vote for it. The successor completes the change. If the transfer fails, this leader
-        // continues the change.
+        // Append no entries during a leadership transfer. A voter that has an entry which the
+        // successor lacks would not vote for the successor. The successor completes the change of
+        // members; if the transfer fails, this leader continues the change.
         return;
     }
-    // One step at a time: the next configuration is appended when the latest one is committed.
+    // The next configuration is appended only after the latest configuration is committed.
     const auto& latest = m_configurations.back();
     if (latest.index > m_commitIndex || !hasCommittedInTerm()) {
         return;

@@ -1,12 +1,12 @@
 #include "engine/node/releases.h"
 #include "engine/protocols/raft/raft.h"
 
-// Overload handling: a leader on a saturated link keeps its followers, and sends each command only
-// once.
+// This file handles overload. When the leader's link is saturated, the leader must not lose its
+// followers to election timeouts, and should send each command only once.
 namespace lightcone::protocols::raft {
 
-/// Sends a batch of entries, in several parts if necessary. The batch counts as one message of the
-/// window.
+/// Sends a batch of entries, split into several messages if necessary. The whole batch takes only
+/// one place in each follower's window of unacknowledged messages.
 void Raft::sendBatch(const Moment& moment, std::span<const NodeId> followers, Index next,
                      std::size_t count, Out& out)
 {
@@ -23,9 +23,10 @@ void Raft::sendBatch(const Moment& moment, std::span<const NodeId> followers, In
     }
 }
 
-/// Returns true if the client already has a command in a backlog of uncommitted entries of this
-/// term. A retry then gets the reply to that entry. A client that has abandoned the command must
-/// not lengthen the backlog with its next request, and has to retry that request later.
+/// Returns true if the uncommitted entries form a backlog that already contains a command of this
+/// client from this term. The caller then ignores the client's request. If the request is a retry,
+/// the client gets its reply when the existing entry is applied. If the request is new, it would
+/// only lengthen the backlog, so the client has to retry it later.
 bool Raft::isInBacklog(const Moment& moment, NodeId client) const
 {
     // The search below is too slow to run for every request, so it runs only when replication lags.

@@ -44,8 +44,9 @@ void Raft::onStart(const Moment& moment, const Durable& disk, Out& out)
         }
     }
     if (!firstBoot) {
-        // Before its restart, this node may have promised its leader not to vote for a while.
-        // Without this line a lease (§6.4.1) would not survive a restart.
+        // Before its restart, this node may have promised its leader not to vote during the
+        // leader's lease (§6.4.1). To keep that promise, the node acts as if it had just heard from
+        // a leader.
         m_heardLeaderAt = moment.now;
     }
     m_role = idleRole(); // Rule: starts
@@ -58,7 +59,8 @@ void Raft::loadInitialLog(Out& out)
 {
     const auto logs = parseLogs(parameters().logs, parameters().nodes);
     check(logs.has_value(), "the starting logs were validated with the other parameters");
-    // Each term in the initial logs had a leader, which a majority had elected.
+    // Start in the highest term of any node's initial log. Each of these terms had a leader, so a
+    // majority of the nodes must have reached that term.
     for (const auto& [node, log] : *logs) {
         m_term = std::max(m_term, log.empty() ? 0 : log.back().term);
     }

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Linearizable reads without a log entry: §6.4.
+// This file serves linearizable reads without a log entry (§6.4).
 namespace lightcone::protocols::raft {
 
 void Raft::handleRead(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
@@ -67,8 +67,9 @@ void Raft::confirmRounds(const Moment& moment, Out& out)
     }
     auto round = m_rounds.begin();
     while (round != m_rounds.end() && round->number <= confirmed) {
-        // §6.4.1: the followers promised not to vote after the round began, so the lease counts
-        // from the round's start. It is shortened because their clocks may run faster.
+        // §6.4.1: each follower's promise not to vote started when it received the heartbeat, which
+        // was after the round began. So the lease safely counts from the round's start. The lease
+        // is shortened because the followers' clocks may run faster.
         const auto timeout = static_cast<double>(parameters().electionTimeoutLow.count());
         const auto length = timeout / parameters().leaseDriftBound;
         m_leaseUntil = round->begun + Duration(static_cast<Duration::rep>(length));
@@ -96,8 +97,9 @@ void Raft::serveReads(Out& out)
 
 bool Raft::holdsLease(const Moment& moment) const
 {
-    // A node that has received TimeoutNow gets votes although there is a leader (§4.2.3), and that
-    // message may arrive late. So a leader that has sent it has no lease for the rest of its term.
+    // A node that has received TimeoutNow gets votes even from nodes that still hear a leader
+    // (§4.2.3), and TimeoutNow may arrive arbitrarily late. So a leader that has sent TimeoutNow
+    // has no lease for the rest of its term.
     return parameters().readMode == ReadMode::Lease && !m_handsOver && moment.now < m_leaseUntil;
 }
 

@@ -5,15 +5,15 @@
 #include <algorithm>
 #include <utility>
 
-// Log replication, as followers and the leader see it: §3.5; commitment: §3.6.2; pipelining and
-// batching: §10.2.
+// This file implements log replication on followers and the leader (§3.5), commitment (§3.6.2), and
+// pipelining and batching (§10.2).
 namespace lightcone::protocols::raft {
 
 void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& message, Out& out)
 {
     if (message.term < m_term) {
-        // Leave out the round: the sender may also lead the current term, where a round with that
-        // number proves something else.
+        // Do not echo the heartbeat round. The sender may since have become leader of the current
+        // term, and would take the number as an acknowledgement of a round of that term.
         out.applies("refusesOldTerm", m_term);
         out.refusesBecause("term {} is over", message.term);
         out.send(from, Appended{m_term, false, message.prevLogIndex, 0, 0, 0});
@@ -62,14 +62,14 @@ void Raft::followLeader(const Moment& moment, NodeId leader, Out& out)
 {
     m_heardLeaderAt = moment.now;
     if (m_role == Role::PreCandidate) {
-        // Pre-votes from before this message may still be in flight. The next RequestPreVote uses
-        // another term, so that they do not count as responses to it.
+        // Responses to this node's last RequestPreVote may still be in flight. The next
+        // RequestPreVote uses a higher term, so that these stale pre-votes are not counted for it.
         ++m_preVoteTerm;
     }
     if (m_leader == leader && (m_role == Role::Follower || m_role == Role::Learner)) {
         return;
     }
-    // §3.4: a candidate gives way to the winner of its term.
+    // §3.4: a candidate becomes a follower when another node has won its term.
     becomeFollower(moment, m_term, leader, out);
     out.note("follows n{} in term {}", leader.value, m_term);
     replyToTransfer(out);
@@ -89,7 +89,7 @@ bool Raft::matchesPrevLog(const AppendEntries& message) const
 
 void Raft::rejectEntries(NodeId leader, const AppendEntries& message, Out& out)
 {
-    // §3.5: with these hints, the leader skips a whole term at each rejection.
+    // §3.5: conflictTerm and conflictIndex let the leader skip a whole term at each rejection.
     Appended answer{m_term, false, message.prevLogIndex, 0, lastIndex() + 1, message.round};
     if (message.prevLogIndex <= lastIndex()) {
         answer.conflictTerm = termAt(message.prevLogIndex);
@@ -107,8 +107,9 @@ void Raft::rejectEntries(NodeId leader, const AppendEntries& message, Out& out)
     out.send(leader, std::move(answer));
 }
 
-/// Only a conflict truncates the log. Otherwise a late message with fewer entries would remove
-/// entries that the leader has counted as stored.
+/// Appends the message's entries that the log does not have yet. The log is truncated only if an
+/// entry conflicts. Otherwise a late message with fewer entries would remove entries that the
+/// leader has counted as stored.
 void Raft::storeEntries(const AppendEntries& message, Out& out)
 {
     const auto& entries = message.entries;
@@ -123,7 +124,7 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
         out.applies("answersHeartbeat");
         return;
     }
-    // `first + known` exceeds `lastIndex() + 1` only if the consistency check is left out.
+    // `first + known` exceeds `lastIndex() + 1` only with the injected bug NoConsistencyCheck.
     const auto index = std::min(first + known, lastIndex() + 1);
     if (index <= lastIndex()) {
         out.applies("dropsConflict", index); // §3.5
@@ -134,7 +135,7 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
         out.write(Truncate{index}, logSyncMode());
     }
     m_log.append(entries.slice(known, entries.size() - known));
-    // A slice of the log, so that the disk shares its storage and copies no entries.
+    // Write a slice of the log, so that the disk shares the log's storage and copies no entries.
     auto fresh = m_log.slice(index - m_logStart, entries.size() - known);
     for (std::size_t i = 0; i < fresh.size(); ++i) {
         if (const auto* change = std::get_if<Configuration>(&fresh[i].command)) {
@@ -179,7 +180,8 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
     } else {
         const bool isEmpty = message.conflictTerm == 0 && message.conflictIndex == 1;
         if (newRound && isEmpty && m_matchIndex[from] != 0) {
-            // An operator has replaced the follower's disk. Forgetting a match is always safe.
+            // The follower had entries, but its log is now empty: an operator has replaced its
+            // disk. Resetting a match index is always safe.
             out.applies("forgetsMatch", m_matchIndex[from]);
             m_matchIndex[from] = 0;
             enterProbeFlow(from);
@@ -239,7 +241,8 @@ void Raft::onAppendAccepted(const Moment& moment, NodeId from, Index index, Out&
         }
         break;
     }
-    // Responses to heartbeats count too: in an idle cluster, a catch-up round has no entries.
+    // Responses to heartbeats also advance a new server's catch-up, because an idle cluster has no
+    // entries for that server to acknowledge.
     advanceCatchUpRound(moment, from, match, out);
     if (advanced) {
         advanceCommitIndex(moment, out);
@@ -316,8 +319,9 @@ void Raft::appendEntry(const Moment& moment, Entry&& entry, Out& out)
     }
 }
 
-/// Schedules one write and one message for all requests that have arrived together (§10.2.2). The
-/// node handles these requests before the Replicate that it sends to itself.
+/// Schedules one disk write and one AppendEntries for all requests that have arrived together
+/// (§10.2.2). The leader sends itself a Replicate message, which it handles only after the requests
+/// that are already queued.
 void Raft::scheduleBatch(Out& out)
 {
     if (!m_gathers) {
@@ -336,8 +340,8 @@ void Raft::onMessage(const Moment& moment, NodeId, const Replicate&, Out& out)
         out.applies("executesCommitted", m_commitIndex);
         commitTo(moment, m_commitIndex, out);
     }
-    // Messages that leave at once must not overtake messages that still wait for the disk. So
-    // batching begins only when an entry of this term is durable.
+    // A batch is sent without waiting for the leader's disk, and must not overtake earlier messages
+    // that still wait for the disk. So batches are sent only once an entry of this term is durable.
     if (isLeader() && termIsDurable()) {
         broadcastEntries(moment, out); // Rule: sendsGroup
     }
@@ -361,12 +365,13 @@ bool Raft::persistNewEntries(Out& out)
 void Raft::trackOwnWrite(Out& out)
 {
     if (!parameters().grouped || hasBug(Mistake::CountsUnwritten)) {
-        // The leader can count its own copy now, because no message leaves before it is durable.
+        // The leader can count its own copy now, because no message is sent before the write is
+        // durable.
         m_matchIndex[self()] = m_written;
     } else {
-        // §10.2.1: any majority of disks commits an entry, with or without the leader's. So the
-        // leader counts itself like a follower, once its disk has the entry. This message to itself
-        // waits for that write.
+        // §10.2.1: an entry is committed once any majority of disks has it, with or without the
+        // leader's disk. So the leader acknowledges its own write like a follower, with an Appended
+        // message to itself. That message is delivered only when the write is durable.
         out.send(self(), Appended{m_term, true, m_written, 0, 0, 0});
     }
 }
@@ -390,15 +395,17 @@ bool Raft::termIsDurable() const
     return own != m_matchIndex.end() && termAt(own->second) == m_term;
 }
 
-/// Returns when entries may be sent. They need not wait for the leader's own disk (§10.2.1), but
-/// the leader's term must be durable first.
+/// Returns whether entries are sent at once, or only after the leader's pending disk writes. With
+/// `grouped`, entries need not wait for the leader's disk (§10.2.1) once the leader's term is
+/// durable.
 node::Leaves Raft::entrySendPolicy() const
 {
     return parameters().grouped && termIsDurable() ? node::Leaves::AtOnce : node::Leaves::Durable;
 }
 
-/// Returns when replies to clients may be sent. The result is already durable on a majority by
-/// then, and that majority need not include the leader.
+/// Returns whether replies to clients are sent at once, or only after the leader's pending disk
+/// writes. With `grouped`, a reply need not wait: its entry is already durable on a majority, which
+/// need not include the leader.
 node::Leaves Raft::responseSendPolicy() const
 {
     return parameters().grouped ? node::Leaves::AtOnce : node::Leaves::Durable;
@@ -418,7 +425,7 @@ AppendEntries Raft::makeAppendEntries(Index next, std::size_t count) const
 void Raft::broadcastEntries(const Moment& moment, Out& out)
 {
     persistNewEntries(out);
-    // Followers at the same position share one message.
+    // Followers with the same next index share one message.
     boost::container::small_vector<NodeId, 8> alike;
     Index shared = 0;
     for (auto& [node, progress] : m_progress) {
@@ -506,7 +513,9 @@ void Raft::onHeartbeatTimeout(const Moment& moment, Out& out)
     }
     out.arm(Timer::Heartbeat, parameters().heartbeat);
     if (parameters().grouped && !persistNewEntries(out) && m_matchIndex[self()] < m_written) {
-        trackOwnWrite(out); // A user can also drop a message that a node sends to itself.
+        // Repeat the leader's acknowledgement of its own write, because a user can drop even a
+        // message that a node sends to itself.
+        trackOwnWrite(out);
     }
     m_gathers = false;
     beginHeartbeatRound(moment);
@@ -525,8 +534,9 @@ void Raft::sendHeartbeats(const Moment& moment, Out& out)
     if (hasBug(Mistake::HeartbeatsWithoutDisk)) {
         sendBareHeartbeats(out);
     }
-    // Probes and snapshot chunks serve as heartbeats too. Other followers get an empty
-    // AppendEntries behind the messages in flight, which also detects lost messages.
+    // Probes and snapshot chunks serve as heartbeats too. The other followers get an empty
+    // AppendEntries that continues after the entries in flight. If one of those entries was lost,
+    // the follower rejects this heartbeat.
     PerNode<bool> done;
     for (auto& [node, progress] : m_progress) {
         if (progress.flow == Flow::Snapshot) {
@@ -592,7 +602,8 @@ void Raft::advanceCommitIndex(const Moment& moment, Out& out)
         const auto found = m_matchIndex.find(node);
         return found == m_matchIndex.end() ? Index{0} : found->second;
     });
-    // §3.6.2: an entry of an earlier term can be replaced even if a majority has stored it.
+    // §3.6.2: only an entry of the current term is committed by counting replicas. An entry of an
+    // earlier term can still be overwritten although a majority has stored it.
     const bool counts = termAt(index) == m_term || hasBug(Mistake::CommitOldTermByCounting);
     if (index > m_commitIndex && counts) {
         if (out.isMarking() && termAt(index) == m_term) {

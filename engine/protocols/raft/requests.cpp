@@ -4,16 +4,17 @@
 #include <algorithm>
 #include <utility>
 
-// Client requests, and how clients find the leader: §6.
+// This file handles client requests, and redirects clients to the leader (§6).
 namespace lightcone::protocols::raft {
 
 bool Raft::requireLeader(const Moment& moment, RequestId id, Out& out) const
 {
     if (isLeader()) {
-        out.ends(id); // This node may have turned away an earlier attempt.
+        out.ends(id); // Clear the marks of an earlier attempt that this node may have redirected.
         return true;
     }
-    // A removed node never learns of later leaders, and must not redirect clients in circles.
+    // Redirect only to a leader that this node has heard from recently. A removed node never learns
+    // of later leaders, and would otherwise send clients in circles.
     const bool recent =
         m_heardLeaderAt && moment.now <= *m_heardLeaderAt + 2 * parameters().electionTimeoutHigh;
     if (!m_leader) {
@@ -47,8 +48,8 @@ void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& o
         }
         return;
     }
-    // Any other retry is appended again. The client's session ensures that the command takes effect
-    // only once (§6.3).
+    // Outside a backlog, a retry is appended to the log again. The client's session ensures that
+    // the command takes effect only once (§6.3).
     appendEntry(moment, Entry{m_term, id, std::move(command)}, out); // Rule: appendsCommand
     if (out.isMarking()) {
         out.applies("appendsCommand", lastIndex());
@@ -168,7 +169,7 @@ void Raft::redirectPending(NodeId leader, Out& out)
         redirect(m_change->request);
     }
     // The next leader may or may not commit the entries that this leader appended. Their clients
-    // can safely retry there (§6.3).
+    // can safely retry at the next leader, because sessions filter out duplicates (§6.3).
     for (Index index = std::max(m_commitIndex + 1, m_logStart); index <= lastIndex(); ++index) {
         const auto& entry = *entryAt(index);
         if (entry.term == m_term && entry.request) {

@@ -7,10 +7,11 @@
 
 #include <algorithm>
 
-// A server that has lost its disk has forgotten its term, its vote and its entries. It first waits
-// for a report from a member of every majority, and votes again only when it has caught up with a
-// leader's log. Those members notify each candidate of the new disk, so that the candidate forgets
-// a vote of the old disk.
+// A server that has lost its disk has forgotten its term, its vote and its entries. Before it
+// rejoins, it waits until enough members have reported their state that every majority contains one
+// of them. These members notify each candidate of the new disk, so that the candidate stops
+// counting a vote from the old disk. The server votes again only after it has caught up with a
+// leader's log.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -59,7 +60,8 @@ public:
             if (!opening.waitsFor.empty()) {
                 return opening;
             }
-            // The operator has accepted the loss. The node with the best remaining log should lead.
+            // Too few members have intact data, and the operator has accepted the loss. The node
+            // with the best remaining log should lead. If that is this node, it need not catch up.
             m_isDone = own.end() == best->end();
         }
         NodeSet others(best->members.begin(), best->members.end());
@@ -70,7 +72,9 @@ public:
         if (!opening.waitsFor.empty()) {
             return opening;
         }
-        // With two voters, each has all committed entries, and neither wins without the other.
+        // In two cases this node may vote before it has caught up, for the peers with the best log.
+        // Either the operator has accepted the loss, or there are only two voters. Each of two
+        // voters has all committed entries, and neither can win without the other's vote.
         if (!isWitnessed || (best->members.size() == 2 && best->oldMembers.empty())) {
             for (const auto& [peer, position] : peers().byNode) {
                 if (position.hasData() && (!position.known || position.end() == best->end())) {
@@ -78,8 +82,9 @@ public:
                 }
             }
         }
-        // A leader notices an empty log, but not a log that has become shorter. A new term makes
-        // the leader forget this node's match index.
+        // A leader detects that a follower's log has become empty, but not that a restored backup
+        // has made the log shorter. So a restored node starts a new term, which makes the leader
+        // forget this node's match index.
         const auto term =
             std::max(peers().highestEpoch(), raft.term()) + (m_arrival.restored ? 1 : 0);
         if (term > raft.term()) {
@@ -119,8 +124,9 @@ public:
         }
     }
 
-    /// Returns true once the node has committed up to the target, and an entry of the leader's
-    /// term. Only such an entry shows that the leader's commit index is complete (§6.4).
+    /// Returns true once the node's commit index has reached the target and points to an entry of
+    /// the leader's term. Until a leader has committed an entry of its own term, its commit index
+    /// may be too low (§6.4).
     [[nodiscard]] bool hasCaughtUp(const node::Node& node) const override
     {
         const auto& raft = node::machineOf<Raft>(node);
@@ -132,8 +138,8 @@ public:
 private:
     [[nodiscard]] const node::Positions& peers() const { return *m_arrival.peers; }
 
-    /// Returns true if every majority of the voters in `best` contains a member that satisfies
-    /// `is`.
+    /// Returns true if every majority of the voters in `best` contains a member for which the
+    /// predicate `is` returns true.
     [[nodiscard]] bool isCovered(const node::Position& best,
                                  bool (node::Positions::*is)(NodeId) const) const
     {
@@ -164,7 +170,8 @@ private:
     }
 
     node::Arrival m_arrival;
-    /// The candidates that this node may vote for, because they miss no entries.
+    /// The candidates that this node may vote for before it has caught up, because they have the
+    /// best remaining log.
     NodeSet m_electable;
     bool m_isDone = false;
     Term m_targetTerm = 0;
@@ -270,7 +277,9 @@ public:
         } else if (const auto* adopt = std::get_if<AdoptSnapshot>(&write); adopt != nullptr
                    && !disk.hasEntry(adopt->lastIndex, adopt->lastTerm)
                    && !disk.hasEntry(disk.lastIndex(), adopt->lastTerm)) {
-            // Only a log that ends in the snapshot's term is known to be contained in the snapshot.
+            // The snapshot replaces the whole log, so report the entries as discarded. They would
+            // be known to be contained in the snapshot only if the log ended in the snapshot's last
+            // term.
             first = disk.snapshot ? disk.snapshot->lastIndex + 1 : 1;
         }
         for (auto index = std::max(first, disk.logStart); index <= disk.lastIndex(); ++index) {

@@ -8,8 +8,9 @@
 #include <limits>
 #include <map>
 
-// Clients rely on two properties beyond figure 3.2. A command is executed only once. A leader whose
-// heartbeats prevent elections can make progress.
+// This file checks two properties that clients rely on and that figure 3.2 does not list. First, a
+// command is executed only once. Second, a leader whose heartbeats prevent elections can make
+// progress.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -57,7 +58,8 @@ private:
             newest = {request.sequence, index};
             return std::nullopt;
         }
-        // Other nodes execute the same entry later.
+        // There is no violation if this node only repeats an entry that another node executed
+        // first, or if the client's session makes the store skip the command.
         if (index <= newest.index || step.machine().store().isPast(request)) {
             return std::nullopt;
         }
@@ -74,8 +76,8 @@ private:
     std::map<NodeId, NewestCommand> m_newest;
 };
 
-/// Checks that a leader can write while it sends heartbeats, because they prevent the other nodes
-/// from electing another leader.
+/// Checks that a leader which keeps sending heartbeats also gets its entries onto a disk. Otherwise
+/// the cluster is stuck, because the heartbeats prevent the election of another leader.
 class WorkingLeader
 {
 public:
@@ -101,7 +103,7 @@ public:
         if (waiting.term != machine.term() || waiting.index != index) {
             waiting = {machine.term(), index, newestRound(step)};
         }
-        // A response counts as one round, even if its sender has missed the rounds before it.
+        // Count each advance as one round, even if the followers have skipped several rounds.
         if (round > waiting.round) {
             waiting.round = round;
             ++waiting.answered;
@@ -121,7 +123,8 @@ private:
     /// Lost messages can delay an entry, but not for this many acknowledged heartbeat rounds.
     static constexpr std::uint64_t maxRounds = 10;
 
-    /// The leader's own value in answeredRound(): a leader acknowledges all of its own rounds.
+    /// The round that answeredRound() uses for the leader itself, which implicitly acknowledges all
+    /// of its own rounds.
     static constexpr auto everyRound = std::numeric_limits<std::uint64_t>::max();
 
     /// The first uncommitted entry, and how many heartbeat rounds were acknowledged while it
@@ -130,7 +133,7 @@ private:
     {
         Term term = 0;
         Index index = 0;
-        std::uint64_t round = 0; ///< only later rounds still count
+        std::uint64_t round = 0; ///< acknowledgements of rounds up to this one are not counted
         std::uint64_t answered = 0;
     };
 
@@ -154,8 +157,8 @@ private:
         });
     }
 
-    /// Returns the newest heartbeat round that the leader has begun. A voter that was unreachable
-    /// acknowledges older rounds in a burst, which proves nothing about a new entry.
+    /// Returns the newest heartbeat round that the leader has begun. Only later rounds count for a
+    /// new entry, because a voter that was unreachable acknowledges the older rounds in a burst.
     static std::uint64_t newestRound(const node::Step<Raft>& step)
     {
         const auto nodes = step.nodes();

@@ -6,7 +6,8 @@
 #include <algorithm>
 #include <utility>
 
-// Log compaction, and snapshots for followers that need discarded entries: §5.
+// This file implements log compaction, and sends snapshots to followers that need discarded entries
+// (§5).
 namespace lightcone::protocols::raft {
 
 void Raft::considerSnapshot(const Moment& moment, Out& out)
@@ -15,7 +16,8 @@ void Raft::considerSnapshot(const Moment& moment, Out& out)
     const auto fresh = m_lastApplied - std::min(last, m_lastApplied);
     const Index threshold = kv::snapshotInterval(parameters().snapshotThreshold,
                                                  m_snapshot ? m_snapshot->store.size() : 0);
-    // A follower that is receiving a snapshot would have to start again with a new one.
+    // Postpone the snapshot, up to four times the threshold, while a follower is receiving the
+    // previous snapshot. That follower would otherwise have to start again.
     const bool patient = isSendingSnapshot() && fresh < 4 * threshold;
     if (fresh >= threshold && !patient && m_lastApplied <= lastIndex()
         && !postponesCompaction(moment)) {
@@ -34,8 +36,8 @@ void Raft::takeSnapshot(Out& out)
     m_snapshot = std::make_shared<const Snapshot>(
         Snapshot{m_lastApplied, termAt(m_lastApplied), std::move(configuration), m_store});
     m_imageReader = {}; // The reader would keep the old snapshot in memory.
-    // A quarter of the entries stays, so that a follower that is only slightly behind does not need
-    // the whole snapshot.
+    // The last snapshotThreshold / 4 applied entries stay in the log, so that a follower that is
+    // only slightly behind does not need the whole snapshot.
     const auto keepAfter = m_lastApplied - parameters().snapshotThreshold / 4;
     discardUpTo({m_log, m_logStart, m_discardedTerm}, keepAfter);
     if (m_receiving && m_receiving->lastIndex <= m_lastApplied) {
@@ -90,7 +92,8 @@ void Raft::sendSnapshotChunk(const Moment& moment, NodeId follower, Out& out)
 void Raft::onMessage(const Moment& moment, NodeId from, const InstallSnapshot& message, Out& out)
 {
     if (message.term < m_term) {
-        // Leave out the round, as in the response to an AppendEntries of an earlier term.
+        // Do not echo the heartbeat round. The sender may since have become leader of the current
+        // term, and would take the number as an acknowledgement of a round of that term.
         out.applies("refusesOldTerm", m_term);
         out.refusesBecause("term {} is over", message.term);
         out.send(from, SnapshotStored{m_term, message.lastIndex, 0, false, 0});
@@ -198,18 +201,20 @@ void Raft::onMessage(const Moment& moment, NodeId from, const SnapshotStored& me
         return;
     }
     auto& progress = found->second;
-    // Only a response to a newer round shows that the follower has lost chunks. Other responses
-    // were overtaken.
+    // A lower offset than expected means that the follower has lost chunks, but only in a response
+    // to a newer heartbeat round. In any other response, a lower offset means that the response is
+    // stale.
     const bool isNewest = message.round > progress.round;
     const bool wantsOther = isNewest ? message.offset != progress.snapshotOffset
                                      : message.offset > progress.snapshotOffset;
     updateFeed(moment, from, false);
     auto* feed = m_feeds.find(from);
-    // The chunk was lost if the follower responds to a later heartbeat and still asks for it.
+    // The chunk in flight was lost if the follower responds to a later heartbeat and still asks for
+    // that chunk.
     const bool wasLost = feed != nullptr && feed->isBusy() && message.round > feed->round
         && message.offset == progress.snapshotOffset;
-    // A follower without any chunk sends the same response as a follower that rejects a message of
-    // an earlier term. So this response does not confirm a heartbeat round.
+    // A response with offset 0 does not confirm a heartbeat round. It can come from a follower that
+    // has no chunk yet, but it looks the same as the rejection of a message from an earlier term.
     const bool hasSome = message.done || message.offset != 0;
     const bool newRound = hasSome && recordResponse(moment, progress, message.round);
     if (message.done) {

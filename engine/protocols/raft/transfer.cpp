@@ -1,7 +1,7 @@
 #include "engine/protocols/raft/quorum.h"
 #include "engine/protocols/raft/raft.h"
 
-// Leadership transfer: §3.10.
+// This file implements leadership transfer (§3.10).
 namespace lightcone::protocols::raft {
 
 void Raft::beginTransfer(const Moment& moment, RequestId id, NodeId to, Out& out)
@@ -17,9 +17,9 @@ void Raft::beginTransfer(const Moment& moment, RequestId id, NodeId to, Out& out
                                leaves ? "leaves with the change of members that is under way"
                                       : "does not vote"));
     } else if (m_change && m_change->voters != configuration().voters) {
-        // The log does not show the change of members yet, so the next leader would not know about
-        // it. Once the joint configuration is in the log, the next leader completes the change
-        // (§4.3).
+        // Refuse the transfer, because the change of members is not in the log yet and the next
+        // leader would not know about it. Once the joint configuration is in the log, a transfer is
+        // allowed: the next leader then completes the change (§4.3).
         markBusy(id, out);
         out.applies("refusesWhileBusy");
         out.refuse(id, "a change of members is under way");
@@ -37,7 +37,7 @@ void Raft::beginTransfer(const Moment& moment, RequestId id, NodeId to, Out& out
         m_transfer = Transfer{id, to, false};
         out.learns(subjects::transfer, "");
         out.waits(id, "successor", to, subjects::leader);
-        // §3.10: a successor that has failed must not block the clients forever.
+        // §3.10: the transfer times out, so that a failed successor cannot block clients forever.
         out.arm(Timer::Transfer, parameters().electionTimeoutHigh);
         m_leaseUntil = moment.now;
         if (m_holdsEntries) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-// The acceptor: §2.2, phases 1 (b) and 2 (b).
+// This file implements the acceptor: §2.2, phases 1 (b) and 2 (b).
 namespace lightcone::protocols::paxos {
 
 void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message, Out& out)
@@ -17,8 +17,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
     }
 }
 
-/// §2.2, phase 1 (b): unless it has promised a higher ballot, the acceptor promises to accept no
-/// lower one, and reports what it has accepted.
+/// Executes phase 1 (b) of §2.2. The acceptor promises not to accept any ballot below the Prepare's
+/// ballot, and reports the proposals that it has accepted. It rejects the Prepare if it has already
+/// promised a higher ballot.
 void Paxos::handlePrepare(const Moment& moment, NodeId from, const Prepare& message, Out& out)
 {
     if (message.ballot < m_ballot) {
@@ -52,14 +53,15 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
     if (isTooFarBehindToVote(message, out)) {
         return;
     }
-    // The higher ballot's proposer relies on the promise: it would not learn of this value.
+    // Reject a ballot below the promised ballot. The proposer of the promised ballot relies on the
+    // promise, and would never learn that this value was accepted.
     if (message.ballot < m_ballot) {
         out.applies("refusesLower", m_ballot);
         sendNack(from, message.ballot, out);
         return;
     }
-    // Accepting is a promise too. Otherwise a late proposal of a lower ballot could overwrite this
-    // one, which may be chosen.
+    // Accepting a ballot also counts as promising it. Otherwise a late proposal of a lower ballot
+    // could overwrite this proposal, which may already be chosen.
     if (message.ballot > m_ballot) {
         stepDown(moment, message.ballot, out);
     }
@@ -90,7 +92,8 @@ Promise Paxos::promiseFor(const Prepare& message) const
             m_chosenIndex};
 }
 
-/// Adopts the higher ballot of a promise, and gives its proposer the time to win.
+/// Adopts the higher ballot that this node is about to promise. Restarts the election timer, so
+/// that the ballot's proposer has time to win.
 void Paxos::yieldTo(const Moment& moment, NodeId proposer, const Promise& promise, Out& out)
 {
     if (isProposing()) {
@@ -102,7 +105,8 @@ void Paxos::yieldTo(const Moment& moment, NodeId proposer, const Promise& promis
     resetElectionTimer(moment, out);
 }
 
-/// §2.2: telling the proposer is an optimisation. Ignoring its message would be safe too.
+/// Tells the proposer that its ballot is rejected. This is only an optimisation: ignoring the
+/// proposer's message would be safe too (§2.2).
 void Paxos::sendNack(NodeId proposer, Ballot refused, Out& out) const
 {
     out.refusesBecause("it has promised ballot {}", m_ballot);

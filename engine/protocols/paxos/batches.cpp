@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <utility>
 
-// One Accept carries the proposals of several consecutive slots. That saves messages and disk
-// writes, and is the same as one Accept for each slot.
+// One Accept carries the proposals of several consecutive slots. Such a batch is equivalent to one
+// Accept for each slot, but needs fewer messages and disk writes.
 namespace lightcone::protocols::paxos {
 
-/// Gives waiting commands their slots, and returns their proposals. The window, α in §3, limits how
-/// far proposals run ahead of the chosen slots. The open slots together hold at most the bytes of
-/// one batch, because a promise reports them in one message.
+/// Assigns slots to waiting commands, and returns the proposals for these slots. The window (α in
+/// §3) limits how far proposals run ahead of the chosen slots. All open slots together may hold
+/// only as many bytes as one batch, because a promise must report them in one message.
 Slots Paxos::takeNextBatch()
 {
     auto next = std::ranges::find(m_wants, Slot{0}, &Want::slot);

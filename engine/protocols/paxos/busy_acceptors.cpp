@@ -3,27 +3,33 @@
 
 #include <algorithm>
 
-// An acceptor is busy if it keeps acknowledging heartbeats only after an election timeout. It then
-// gets its proposals through a kv::Feed, which bounds the bytes in flight. Proposals that do not
-// fit wait for the next batch. If they are chosen first, the acceptor learns them.
+// An acceptor is busy if its acknowledgements of heartbeats keep arriving at least an election
+// timeout late. The leader then sends it proposals through a kv::Feed, which bounds the bytes in
+// flight. Proposals that do not fit into the feed wait for the next batch. If such a proposal is
+// chosen in the meantime, the acceptor gets it as a chosen value instead.
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// A message costs a step, however small it is. The acceptor works on one while the next travels.
+/// The max number of unacknowledged messages to a busy acceptor. Each message costs the acceptor a
+/// step, however small the message is. With two, the acceptor handles one message while the next is
+/// in flight.
 constexpr std::size_t busyMessages = 2;
 
-/// Batches hide that an acceptor has recovered, so they end after this many timely heartbeats.
+/// An acceptor stops being busy after this many heartbeat intervals without lag. The limit is
+/// needed because the batching itself hides whether the acceptor has recovered.
 constexpr int busyHeartbeats = 100;
 
 } // namespace
 
-/// Call this when the acceptor has acknowledged a heartbeat.
+/// Decides whether the acceptor becomes busy, stays busy or stops being busy. Call this when the
+/// acceptor has acknowledged a heartbeat.
 void Paxos::updateBusy(const Moment& moment, NodeId acceptor, const Peer& peer)
 {
     if (!node::toleratesSlowNodes(parameters().release) || parameters().catchUpWindow == 0) {
         return;
     }
-    // As in CoDel, only a lasting delay is a queue. Jitter delays single acknowledgements.
+    // As in CoDel, only a lasting delay indicates a queue. A single late acknowledgement may be
+    // jitter.
     const auto timeout = parameters().electionTimeoutLow;
     bool hasQueue = false;
     if (lagOf(peer) < timeout) {
@@ -38,8 +44,9 @@ void Paxos::updateBusy(const Moment& moment, NodeId acceptor, const Peer& peer)
             m_busy.try_emplace(acceptor, BusyAcceptor{{.round = m_round}, m_nextSlot});
         entry->second.laggedAt = entry->second.heldAt = moment.now;
         if (isNew) {
-            // The earlier proposals fill the window, or the feed would take their queue for the
-            // link's round trip.
+            // Record the proposals that are already in flight as an untimed message that fills the
+            // feed's window. Otherwise the feed's first message would queue behind them, and the
+            // feed would mistake that delay for the link's round-trip time.
             entry->second.feed.send(moment.now, m_nextSlot, kv::Feed::leastWindow, true);
         }
     } else if (found != m_busy.end()
@@ -80,7 +87,8 @@ void Paxos::feedAcceptor(const Moment& moment, NodeId acceptor, BusyAcceptor& bu
     }
 }
 
-/// Opens a busy acceptor's feed for the next proposals. Call this with each of its acceptances.
+/// Records a busy acceptor's acceptance of the slots up to `last` in its feed, and sends the next
+/// proposals. Call this for each Accepted message of the current ballot.
 void Paxos::confirmBatch(const Moment& moment, NodeId acceptor, Slot last, Out& out)
 {
     if (const auto busy = m_busy.find(acceptor); busy != m_busy.end()) {
@@ -89,7 +97,8 @@ void Paxos::confirmBatch(const Moment& moment, NodeId acceptor, Slot last, Out& 
     }
 }
 
-/// A link keeps its order, so the proposals that a later heartbeat has overtaken are lost.
+/// Resends the open proposals to a busy acceptor if it has acknowledged a heartbeat that was sent
+/// after them. A link delivers in order, so the unacknowledged proposals must have been lost.
 void Paxos::refeedAcceptor(const Moment& moment, NodeId acceptor, BusyAcceptor& busy, Out& out)
 {
     if (m_peers[acceptor].round > busy.feed.round) {

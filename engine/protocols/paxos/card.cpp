@@ -153,8 +153,8 @@ std::string roleOf(const Topology& plan, NodeId node)
     return proposes ? "proposer" : accepts ? "acceptor" : "learner";
 }
 
-/// Returns how many nodes can crash, whichever they are, before no leader can be elected or no
-/// value can be chosen.
+/// Returns the largest number of nodes that can crash, in the worst case, while a leader can still
+/// be elected and values can still be chosen.
 std::size_t toleratedCrashes(const Parameters& parameters)
 {
     const Topology plan(parameters);

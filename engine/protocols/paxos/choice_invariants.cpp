@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <memory>
 
-// Invariants of chosen values: they were really chosen, never change, are the same everywhere, and
-// are executed in the same order.
+// These invariants check that each learned value was really chosen, never changes, and is the same
+// on all nodes, and that all nodes execute the values in the same order.
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -37,7 +37,8 @@ public:
         return verdict;
     }
 
-    /// Leaves out the topology, which never changes.
+    /// Adds the checker's state to a fingerprint. The topology is left out, because it never
+    /// changes.
     void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_learned, m_known); }
 
 private:
@@ -79,7 +80,8 @@ private:
     BySlot<bool> m_known;
 };
 
-/// Checks P2b, and with it P2: every higher-numbered proposal has the value that was chosen.
+/// Checks P2b, which implies P2: once a value is chosen, every higher-numbered proposal has that
+/// value.
 class ChosenStaysChosen
 {
 public:
@@ -148,8 +150,9 @@ private:
         return std::nullopt;
     }
 
-    /// Forgets the proposals that the restarted node never sent. Otherwise, later votes on its disk
-    /// would make them look as if they had been sent.
+    /// Forgets the proposals that the restarted node issued but never sent before its crash.
+    /// Otherwise hasLeft() would report them as sent once the node writes a later vote for the same
+    /// slot.
     void forgetUnsent(const Step& step)
     {
         m_slots.forEach([&](Slot slot, SlotState& state) {

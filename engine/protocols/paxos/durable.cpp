@@ -49,8 +49,9 @@ void Durable::apply(const Write& write)
 bool Durable::isLargeCompaction(const Write& write)
 {
     const auto* save = std::get_if<SaveSnapshot>(&write);
-    // A snapshot from another node must be written, because this log does not have the slots that
-    // it covers. For such a snapshot, keepAfter is the snapshot's last slot.
+    // Only a node's own snapshot is a mere compaction. A snapshot from another node must always be
+    // written, because it covers slots that this log does not have. Such a snapshot is recognised
+    // by keepAfter being its last slot.
     return save != nullptr && save->snapshot && save->keepAfter < save->snapshot->last
         && kv::isLarge(save->snapshot->store);
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-// Phase 2 and the leader, which is the single proposer for all slots (§3).
+// This file implements phase 2 and the leader, which is the single proposer for all slots (§3).
 namespace lightcone::protocols::paxos {
 
 void Paxos::becomeLeader(const Moment& moment, Out& out)
@@ -33,9 +33,10 @@ void Paxos::becomeLeader(const Moment& moment, Out& out)
     }
 }
 
-/// §3: the new leader executes phase 2 for each slot whose value the promises constrain, and fills
-/// the gaps between them with no-ops, so that later slots can be executed. Even a no-op needs phase
-/// 2: otherwise a later leader could find an old proposal in that slot, and have it chosen.
+/// Completes the open slots up to `last` after an election (§3). The new leader proposes the value
+/// that the promises report for a slot. It fills the other slots with no-ops, so that later slots
+/// can be executed. Even a no-op needs phase 2: otherwise a later leader could find an old proposal
+/// in that slot, and get that proposal chosen.
 void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
 {
     const auto first = m_chosenIndex + 1;
@@ -140,7 +141,9 @@ void Paxos::sendHeartbeats(const Moment& moment, Out& out)
     beginRound(moment);
     m_heardLeaderAt = moment.now;
     out.arm(Timer::Heartbeat, parameters().heartbeat);
-    if (out.isMarking() && m_round > 1) { // The first heartbeat is part of winning the ballot.
+    if (out.isMarking() && m_round > 1) {
+        // The first heartbeat belongs to the step that wins the ballot, so it is not marked as a
+        // rule of its own.
         out.applies("sendsHeartbeats", m_ballot, m_chosenIndex);
     }
     out.broadcast(others(), Heartbeat{m_ballot, m_chosenIndex, m_round});
@@ -186,7 +189,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Heartbeat& messag
     }
     if (isProposing()) {
         out.ignoresBecause("it uses the same ballot itself");
-        return; // Two proposers share this ballot, so the bug has already taken effect.
+        return; // Two proposers use this ballot, as with the injected bug SharedBallots.
     }
     out.applies("followsLeader");
     followLeader(moment, from, out);
@@ -220,7 +223,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Alive& message, O
     if (m_role != Role::Leader || message.ballot != m_ballot || found == m_peers.end()) {
         out.ignoresBecause("it does not lead with ballot {}", message.ballot);
         if (message.ballot == m_ballot && !isProposing() && !m_leader) {
-            countLateResponse(out); // This node has stepped down too early.
+            // The acceptor was only slow, so this node stepped down too early.
+            countLateResponse(out);
         }
         return;
     }

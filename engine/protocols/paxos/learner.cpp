@@ -46,9 +46,10 @@ void Paxos::countAccepted(const Moment& moment, NodeId acceptor, const Accepted&
     }
 }
 
-/// §2.2: a value is chosen when a phase 2 quorum has accepted it in the same ballot. Acceptances of
-/// different ballots do not add up, even for one value: a ballot between them may have another
-/// value, which a later proposer would pick. Returns true if this acceptance completes the quorum.
+/// Counts one acceptance, and returns true if it makes the slot's value chosen. A value is chosen
+/// when a phase 2 quorum has accepted it in the same ballot (§2.2). Acceptances of different
+/// ballots do not add up, even for the same value. For example, if ballots 1 and 3 proposed x and
+/// ballot 2 proposed y, a later proposer may still find y as the highest-numbered proposal.
 bool Paxos::countAcceptance(Slot slot, NodeId acceptor, const Accepted& message, Out& out)
 {
     auto& tally = m_tallies[slot];
@@ -101,10 +102,10 @@ void Paxos::recordChosen(Slot slot)
     }
 }
 
-/// Learns from the current ballot's leader that the slots up to `chosen` are chosen. Local entries
-/// of this ballot in that range are the chosen values, because the leader proposes one value for
-/// each slot. The node requests the other values with Learn. Each response triggers the next Learn,
-/// so only a heartbeat repeats the request, in case a message was lost.
+/// Handles the leader's report that the slots up to `chosen` are chosen. If this node's entry for
+/// such a slot has the leader's ballot, the entry is the chosen value, because a leader proposes
+/// only one value per slot. The node requests the other values with Learn. During a catch-up, each
+/// response triggers the next Learn, and only a heartbeat repeats a Learn that may have been lost.
 void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, LearnRetry asks, Out& out)
 {
     if (chosen <= m_chosenIndex) {
@@ -149,7 +150,7 @@ void Paxos::applyChosen(const Moment& moment, Out& out)
     }
     m_nextSlot = std::max(m_nextSlot, m_chosenIndex + 1);
     if (m_receiving && m_receiving->last <= m_chosenIndex) {
-        m_receiving.reset(); // The slots that the partial snapshot covers have arrived.
+        m_receiving.reset(); // This node has learned all slots that the partial snapshot covers.
     }
     if (isSingleDecree()) {
         if (m_chosenIndex > 0) {
@@ -203,9 +204,10 @@ void Paxos::executeSlot(Slot slot, Out& out)
     }
 }
 
-/// Replies to the waiting clients with the chosen value. If no value is known, only the inquiries
-/// from before this ballot get a reply, because no value was chosen until then. A client that asked
-/// later may know of a value that a higher ballot has chosen since.
+/// Replies to the waiting clients with the chosen value. If no value is known, replies "nothing was
+/// chosen", but only to the inquiries that arrived before this ballot began. Phase 1 proves nothing
+/// about later times: a client that asked later may already know of a value that a higher ballot
+/// has chosen since.
 void Paxos::replyWithDecision(Out& out)
 {
     Decision decision;

@@ -1,8 +1,8 @@
 #include "engine/protocols/paxos/paxos.h"
 
-// With a lease, a leader reads without a slot. An acceptor that has acknowledged a heartbeat gives
-// no other proposer a promise for one election timeout. Otherwise another leader could change a
-// value that the old leader still returns.
+// With a lease, a leader serves reads locally instead of through the log. An acceptor that has
+// acknowledged a heartbeat gives no promise to another proposer for one election timeout. Otherwise
+// a new leader could overwrite a value that the old leader still returns to readers.
 namespace lightcone::protocols::paxos {
 
 /// Returns true if the acceptor must ignore a Prepare, because a lease may rely on this acceptor.
@@ -25,17 +25,18 @@ bool Paxos::isBoundByLease(const Moment& moment, NodeId proposer) const
         && moment.now < *m_heardLeaderAt + parameters().electionTimeoutLow;
 }
 
-/// Returns true while a lease from before this acceptor's restart may be valid. The acceptor does
-/// not know which leader holds that lease, and a late heartbeat can make it follow an earlier
-/// leader. So it makes no exception for the leader that it follows.
+/// Returns true while a lease from before this acceptor's restart may be valid. During that time
+/// the acceptor promises no higher ballot, not even to the leader that it follows. It has forgotten
+/// which leader holds the lease, and a late heartbeat can make it follow an earlier leader.
 bool Paxos::hasForgottenLease(const Moment& moment) const
 {
     return parameters().reads == ReadMode::Lease && m_leaseUntil != Instant{}
     && moment.now < m_leaseUntil && moment.now >= m_leaseUntil - parameters().electionTimeoutLow;
 }
 
-/// An Alive is a promise too. An acceptor that has received neither Prepare nor Accept would not
-/// know after a restart that it must wait for the lease to end.
+/// Writes the ballot to disk before the acceptor first acknowledges a heartbeat, because that Alive
+/// message grants a lease. An acceptor that has received neither Prepare nor Accept has no ballot
+/// on disk. After a restart, it would not know that it must wait for the lease to end.
 void Paxos::persistLeaseGrant(Out& out)
 {
     if (parameters().reads == ReadMode::Lease && !m_onRecord) {
@@ -43,7 +44,8 @@ void Paxos::persistLeaseGrant(Out& out)
     }
 }
 
-/// A lease counts from the sending of the heartbeats, because an acceptor may count from then on.
+/// Begins a heartbeat round and records its start time. The lease counts from that time, because an
+/// acceptor may receive the heartbeat and start its own timeout immediately.
 void Paxos::beginRound(const Moment& moment)
 {
     constexpr std::size_t maxRounds = 32;
@@ -82,8 +84,9 @@ void Paxos::confirmRounds()
 
 bool Paxos::holdsLease(const Moment& moment) const
 {
-    // Values that earlier leaders may have chosen must be executed first. An unset m_leaseUntil is
-    // tested separately, because a skewed clock can show an even earlier time.
+    // Before it reads locally, the leader must execute the slots that it inherited from earlier
+    // leaders. An unset m_leaseUntil is tested separately, because a skewed clock can show a time
+    // before Instant{}.
     return m_role == Role::Leader && parameters().reads == ReadMode::Lease
         && m_lastApplied >= m_inherited && m_leaseUntil != Instant{} && moment.now < m_leaseUntil;
 }

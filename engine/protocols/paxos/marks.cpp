@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
-// Marks record what a node waits for and why, so that delays and failures can be explained. This
-// file has the marks that take more than a line; card_episodes.cpp has their texts.
+// Marks are trace annotations that record what a node waits for and why, so that delays and
+// failures can be explained. This file has the marks that take more than a line of code. The texts
+// that users see for them are in card_episodes.cpp.
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// The acceptors that have not responded yet, and how many of them are sure to complete a quorum.
+/// The acceptors that have not responded yet, and how many responses from any of them are certain
+/// to complete a quorum.
 struct QuorumShortfall
 {
     std::vector<NodeId> peers;
@@ -31,9 +33,9 @@ node::Subject Paxos::subjectOfBallot() const
     return isSingleDecree() ? subjects::decree : subjects::leader;
 }
 
-/// Returns the subject of a slot's marks, which is usually the slot's request. A slot inherited
-/// from an earlier leader is its own subject, because its request may be retried and get another
-/// slot.
+/// Returns the subject to which a slot's marks are attached, usually the request in that slot. For
+/// a slot inherited from an earlier leader, the subject is the slot itself, because the request may
+/// be retried and get another slot.
 node::Subject Paxos::subjectOf(Slot slot) const
 {
     if (isSingleDecree()) {
@@ -46,7 +48,7 @@ node::Subject Paxos::subjectOf(Slot slot) const
 void Paxos::markTimeout(const Moment& moment, Out& out) const
 {
     if (m_leader && m_heardLeaderAt) {
-        // The clock may have jumped since the last heartbeat.
+        // Clamp the time since the last heartbeat, because the clock may have jumped.
         out.misses(subjects::leader, "heartbeat", m_leader,
                    std::clamp(moment.now - *m_heardLeaderAt, parameters().electionTimeoutLow,
                               parameters().electionTimeoutHigh));
@@ -55,8 +57,9 @@ void Paxos::markTimeout(const Moment& moment, Out& out) const
     }
 }
 
-/// Marks the wait of a node without a leader, which expects the proposer of its highest ballot to
-/// lead. `learned` names what the node has learned in this step, and may be empty.
+/// Marks that this node waits for a leader. The node expects the proposer of the highest known
+/// ballot to become leader. `learned` names the event that left the node without a leader, such as
+/// "start" or "ballot", and may be empty.
 void Paxos::markLeaderless(std::string_view learned, Out& out) const
 {
     if (!out.isMarking() || isSingleDecree()) {
@@ -79,8 +82,8 @@ void Paxos::markLeaderless(std::string_view learned, Out& out) const
     }
 }
 
-/// Marks a round of pre-votes or promises, and a wait of the same name. A new ballot abandons all
-/// earlier rounds.
+/// Marks the beginning of a round of pre-votes or promises, and that the node waits for the round's
+/// quorum. Earlier rounds of pre-votes and promises are marked as abandoned.
 void Paxos::markPhase1(node::Subject round, Out& out) const
 {
     if (out.isMarking()) {
@@ -106,8 +109,9 @@ void Paxos::markPhase2(Slot first, Slot last, Out& out) const
     }
 }
 
-/// Marks an acceptance. A chosen slot then waits behind the nearest open slot before it, which in
-/// turn waits behind the next open slot once it is chosen.
+/// Marks an acceptance. If the slot is now chosen but an earlier slot is still open, marks that the
+/// slot waits for the nearest such slot. For example, slot 7 waits for the open slot 5. Once slot 5
+/// is chosen, it may in turn wait for slot 3.
 void Paxos::markAcceptance(Slot slot, NodeId acceptor, const Tally& tally, Out& out) const
 {
     if (acceptor != self()) {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-// Overload handling: keeps proposals and promises from clogging a saturated link. The papers do not
-// cover this.
+// This file handles overload: it keeps proposals and promises from congesting a saturated link. The
+// papers do not cover overload.
 namespace lightcone::protocols::paxos {
 
 bool Paxos::handlesOverload() const
@@ -23,7 +23,8 @@ void Paxos::resetFlowControl()
     m_waiting.clear();
 }
 
-/// Sends new proposals to the acceptors that keep up, and to the feeds of the busy ones.
+/// Sends new proposals directly to the acceptors that keep up. Busy acceptors get the proposals
+/// through their feeds.
 void Paxos::sendProposals(const Moment& moment, Slot first, const Slots& entries, NodeSet learners,
                           Out& out)
 {
@@ -37,9 +38,10 @@ void Paxos::sendProposals(const Moment& moment, Slot first, const Slots& entries
                 sendAccept(acceptors, learners, first, entries, out));
 }
 
-/// Sends the proposals to the acceptors `to`, in several parts if necessary. `learners` get this
-/// node's own Accepted after each part, not before: that message also carries the entries, but does
-/// not show that a leader is alive. Returns the bytes of the entries' keys and values.
+/// Sends the proposals to the acceptors `to`, split into several messages if necessary. Returns the
+/// bytes of the entries' keys and values. After each Accept, this node sends its own Accepted to
+/// `learners`. The Accept goes first because only it shows that the leader is alive, and it should
+/// not queue behind an Accepted that carries the same entries.
 std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
                                 const Slots& entries, Out& out) const
 {
@@ -59,7 +61,9 @@ std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot
     auto pace = m_pace;
     if (!learners.empty() && pace.maxBytes == kv::Feed::leastWindow
         && node::toleratesSlowNodes(parameters().release)) {
-        pace.maxBytes /= 2; // The smallest part is not measured, and passes the link twice.
+        // The minimum part size is not based on a measurement of the link. Halve it, because each
+        // part crosses the link twice: in the Accept and in the Accepted.
+        pace.maxBytes /= 2;
     }
     return pace.split(entries, 0, entries.size(), sendPart);
 }
@@ -71,9 +75,10 @@ bool Paxos::isAwaitingAccepted(NodeId acceptor, Slot slot, const Tally& tally) c
         && !tally.acceptors.contains(acceptor);
 }
 
-/// Returns the slot below which proposals are resent to this acceptor now, or 0 for none. A link
-/// keeps its order, so proposals are known to be lost only if the acceptor has acknowledged a later
-/// heartbeat. Small proposals are resent without that proof.
+/// Returns the slot below which proposals are resent to this acceptor now, or 0 if none are resent.
+/// Large proposals are resent only once they are known to be lost. A link delivers in order, so
+/// that is the case when the acceptor has acknowledged a later heartbeat. Small proposals are
+/// resent without that proof.
 Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
 {
     std::uint64_t bytes = 0;
@@ -102,8 +107,9 @@ Duration Paxos::lagOf(const Peer& peer) const
         * parameters().heartbeat;
 }
 
-/// Adds a chosen entry to the backlog of each lagging acceptor that has not accepted it. The window
-/// bounds only the data in flight to the fastest quorum.
+/// Adds a chosen entry's bytes to the backlog of each lagging acceptor that has not accepted the
+/// entry. The window does not limit this backlog, because the window advances as soon as the
+/// fastest quorum has accepted.
 void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
 {
     for (const auto& [acceptor, peer] : m_peers) {
@@ -128,7 +134,9 @@ NodeSet Paxos::acceptorsThatKeepUp() const
     return acceptors;
 }
 
-/// A node that is far behind must learn before it votes, which bounds the gaps in its log.
+/// Returns true if the acceptor must ignore the Accept, because the message is empty or starts far
+/// beyond the end of the log. The node must first learn the missing values, which bounds the gaps
+/// in its log.
 bool Paxos::isTooFarBehindToVote(const Accept& message, Out& out) const
 {
     constexpr Slot maxGaps = 100'000;
@@ -139,8 +147,9 @@ bool Paxos::isTooFarBehindToVote(const Accept& message, Out& out) const
     return false;
 }
 
-/// A repeated Prepare gets another promise, because the first one may be lost. Returns true if the
-/// promise is so large that the first one is probably still in flight.
+/// Returns true if this acceptor has already sent the proposer a large promise that is probably
+/// still in flight. Otherwise a repeated Prepare gets another promise, because the first promise
+/// may have been lost.
 bool Paxos::isPromiseInFlight(const Moment& moment, NodeId proposer, const Promise& promise,
                               Out& out)
 {
@@ -163,15 +172,15 @@ void Paxos::backOffAfterLatePromise(const Moment& moment, const Promise& promise
         countLateResponse(out);
     }
     if (!m_leader && m_largeBallots > 1) {
-        // Newer promises are queued behind this promise. Another ballot would only lengthen that
-        // queue.
+        // The promises for this node's newer ballots are queued behind this late promise. Postpone
+        // the next ballot, which would only lengthen that queue.
         resetElectionTimer(moment, out);
     }
 }
 
-/// Counts a ballot with a large promise. Such a promise can take longer than an election timeout,
-/// and each new ballot asks for another promise. So the timeouts double with each such ballot after
-/// the first, until there is a leader.
+/// Counts a ballot if its promise is large. Transferring such a promise can take longer than an
+/// election timeout, and each new ballot asks for another promise. So the timeouts double with each
+/// such ballot after the first, until there is a leader.
 void Paxos::countLargeBallot(std::uint64_t promisedBytes)
 {
     if (promisedBytes > kv::Feed::little && handlesOverload()) {
@@ -179,8 +188,9 @@ void Paxos::countLargeBallot(std::uint64_t promisedBytes)
     }
 }
 
-/// Counts a response that arrives after this node's own timeout has ended the ballot. Without
-/// longer timeouts, the node would abandon each ballot, and pre-empt all other proposers for ever.
+/// Lengthens the timeouts because a response has arrived after this node's own timeout ended the
+/// ballot. Without longer timeouts, the node would abandon every ballot too early, and its new
+/// ballots would pre-empt all other proposers forever.
 void Paxos::countLateResponse(Out& out)
 {
     if (!isSingleDecree() && node::hasChange(parameters().release, "outwaitsPromises")) {
@@ -206,7 +216,8 @@ void Paxos::watchDeadline(const Moment& moment, RequestId id)
 /// Drops the commands that wait for room in the window and whose deadline has passed.
 void Paxos::dropExpiredRequests(const Moment& moment, Out& out)
 {
-    // Commands are proposed in order, so those that still wait are at the end of m_waiting.
+    // Remove the commands that have been proposed from m_waiting. Commands are proposed in order,
+    // so the commands that still wait are at the end.
     const auto waiting = std::ranges::count(m_wants, Slot{0}, &Want::slot);
     m_waiting.erase(m_waiting.begin(), m_waiting.end() - std::min(waiting, std::ssize(m_waiting)));
     std::erase_if(m_waiting, [&](const WaitingWant& each) {
@@ -232,7 +243,8 @@ kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& questi
         return nullptr;
     }
     feed->hear(moment.now, feedLimits(), question.from);
-    // Slots that the asker has accepted in the meantime can take it past the data in flight.
+    // The asker may no longer need the data in flight, because it has received those slots through
+    // Accept messages in the meantime.
     const bool isPast = feed->snapshot
         ? question.from > *feed->snapshot
         : !feed->unanswered.empty() && question.from > feed->unanswered.back().end;
@@ -243,8 +255,9 @@ kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& questi
     } else if (question.snapshot == *feed->snapshot) {
         feed->confirm(moment.now, feedLimits(), question.offset);
     }
-    // Behind late proposals, the feed takes their queue for the round trip. Its messages would grow
-    // until each one holds the link for an election timeout.
+    // Cap the feed's window while proposals are late. The feed's messages queue behind the
+    // proposals, and the feed would mistake that delay for the link's round-trip time. Its messages
+    // would then grow until each of them occupies the link for an election timeout.
     if (m_pace.timed && moment.now - m_pace.timed->sentAt > parameters().electionTimeoutLow
         && node::toleratesSlowNodes(parameters().release)) {
         feed->window = std::min(feed->window, m_pace.maxBytes);

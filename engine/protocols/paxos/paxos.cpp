@@ -32,8 +32,8 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
     applyChosen(moment, out);
     m_onRecord = disk.ballot != 0;
     if (m_onRecord) {
-        // Before its restart, this node may have granted a leader a lease. Without this line, the
-        // lease would not survive the restart.
+        // Before its restart, this node may have granted a leader a lease. To honour that lease,
+        // the node acts as if it had just heard from a leader.
         m_heardLeaderAt = moment.now;
         if (parameters().reads == ReadMode::Lease) {
             m_leaseUntil = moment.now + parameters().electionTimeoutLow;

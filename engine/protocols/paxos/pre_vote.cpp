@@ -1,12 +1,13 @@
 #include "engine/protocols/paxos/paxos.h"
 
-// A higher ballot deposes a healthy leader. So a node may first ask whether the acceptors have lost
-// their leader too, as in Raft (Ongaro 2014, §9.6). The papers on Paxos leave elections open.
-// Safety does not depend on the responses, and nodes of release 0.2 always grant the pre-vote.
+// A higher ballot deposes even a healthy leader. So before it begins a ballot, a node can ask in a
+// pre-vote whether the acceptors have lost their leader too, as in Raft (Ongaro 2014, §9.6). The
+// papers on Paxos do not specify elections. Safety does not depend on the responses, and nodes of
+// release 0.2 always grant the pre-vote.
 namespace lightcone::protocols::paxos {
 
-/// Begins a pre-vote or a ballot after an election timeout. A node that is catching up has the
-/// least reason to trust its timeout, so it always begins with a pre-vote.
+/// Begins a pre-vote or a ballot after an election timeout. A node that is catching up always
+/// begins with a pre-vote, because it may only be processing a healthy leader's heartbeats late.
 void Paxos::suspectLeader(const Moment& moment, Out& out)
 {
     if (isSingleDecree() || !(parameters().preVote || isCatchingUp())) {
@@ -27,8 +28,9 @@ void Paxos::suspectLeader(const Moment& moment, Out& out)
 
 void Paxos::handlePreVote(const Moment& moment, NodeId from, Slot firstLacking, Out& out)
 {
-    // If this proposer is far ahead, the asker would have to abandon its ballot to learn first, and
-    // would only keep this node from leading.
+    // Do not grant the pre-vote if this node is a proposer and far ahead of the asker. The asker
+    // would have to abandon its ballot to learn the missing values, so that ballot would only keep
+    // this node from becoming leader.
     const bool isFarAhead = m_topology->isProposer(self()) && firstLacking <= m_chosenIndex
         && (firstLacking < m_logStart || firstLacking + chosenBatch(firstLacking) <= m_chosenIndex);
     if (m_role == Role::Leader) {
@@ -43,8 +45,8 @@ void Paxos::handlePreVote(const Moment& moment, NodeId from, Slot firstLacking, 
     }
 }
 
-/// Returns true if this node still believes in a leader other than `asker`. A node that is far
-/// behind is busy with catching up, and may read heartbeats late. So it waits longer before it
+/// Returns true if this node assumes that a leader other than `asker` is alive. A node that is far
+/// behind is busy with catching up, and may process heartbeats late. So it waits longer before it
 /// grants a pre-vote.
 bool Paxos::trustsLeader(const Moment& moment, NodeId asker) const
 {

@@ -124,7 +124,8 @@ public:
         for (const auto& want : step.machine().pendingRequests()) {
             remember(want);
         }
-        // A node that is its own quorum replies in the same step.
+        // A node that is a quorum by itself replies in the step in which the request arrives, so
+        // the request never appears in pendingRequests(). Take such requests from the replies.
         NodeSet answered;
         const auto note = [&](RequestId request, const auto&) { answered.insert(request.client); };
         step.forEachReply<kv::Result>(note);
@@ -177,7 +178,8 @@ private:
         const auto found = std::find_if(asked.rbegin(), asked.rend(), [&](const auto& each) {
             return each.first == entry.request.sequence;
         });
-        // A client runs one operation at a time. Requests from long ago cannot be checked.
+        // A client sends its requests in sequence order. A request that is older than all
+        // remembered requests cannot be checked, and passes.
         return found == asked.rend() ? m_forgets && entry.request.sequence < asked.front().first
                                      : found->second == entry.command;
     }
@@ -188,7 +190,9 @@ private:
     bool m_forgets = false;
 };
 
-/// Checks P2c. The set S consists of the acceptors whose promises support the proposal.
+/// Checks P2c: a proposal has the value of the highest-numbered proposal that any acceptor in a set
+/// S has accepted, if there is one. S consists of the acceptors whose promises the proposer
+/// counted.
 class ValuesFollowPromises
 {
 public:
@@ -205,13 +209,15 @@ public:
         auto& proposer = m_proposers[step.place()];
         const auto& machine = step.machine();
         if (step.restarted()) {
-            // A ballot that was not on disk yet is used again, with other promises.
+            // Reset the proposer's record. If its ballot was not on disk yet, the restarted node
+            // can use the same ballot again, with other promises.
             proposer = {0, {}, 1, {}, 0, true};
         } else if (!std::exchange(proposer.looked, true)) {
             proposer.unseen = machine.ballot();
         }
         if (machine.role() == Role::Preparing && proposer.ballot != machine.ballot()) {
-            // Save the proposals that this node accepted before it proposes in this ballot.
+            // Copy the node's log now, before its own proposals in this ballot overwrite the
+            // entries that it had accepted.
             proposer = {machine.ballot(), machine.log(), machine.logStart(), {}, 0, true};
         }
         step.forEachSent<Accept>([&](NodeId, const Accept& message) {
@@ -244,8 +250,9 @@ private:
         bool looked = false;
     };
 
-    /// Excludes the ballots that count the restarted acceptor's promise from the check. Its
-    /// replaced disk no longer shows what it had accepted when it gave the promise.
+    /// Stops checking each ballot that counts a promise of the restarted acceptor. The acceptor's
+    /// disk was replaced, and no longer shows what the acceptor had accepted when it gave the
+    /// promise.
     void forgetPromises(const Step& step)
     {
         for (std::size_t place = 0; place < step.nodes().size(); ++place) {

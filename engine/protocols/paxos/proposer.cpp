@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-// Phase 1: a proposer finds a ballot that a quorum has not promised to reject, and learns which
-// values may already be chosen (§2.2). One Prepare covers all slots (§3).
+// This file implements phase 1 (§2.2). A proposer collects promises for its ballot from a quorum,
+// and learns from them which values may already be chosen. One Prepare covers all slots (§3).
 namespace lightcone::protocols::paxos {
 
 /// Returns this proposer's lowest ballot above `after`. Each ballot belongs to one proposer (§2.5):
@@ -42,11 +42,12 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     if (!hasBug(Mistake::SharedBallots)) {
         out.applies("prepares", m_ballot);
     }
-    // §2.5: after a crash, the proposer could otherwise use this ballot again for another value.
+    // §2.5: the ballot must be on disk. Otherwise the proposer could crash, and then use the same
+    // ballot again for another value.
     persistBallot(m_ballot, out);
     if (isAcceptor()) {
-        // The node's own acceptor promises too. The node's messages wait until that promise is on
-        // disk.
+        // This node is also an acceptor, and promises its own ballot. Its messages wait until that
+        // promise is on disk.
         m_votes.insert(self());
         if (m_chosenIndex < lastSlot()) {
             const auto from = std::max(m_chosenIndex + 1, m_logStart);
@@ -74,10 +75,12 @@ void Paxos::sendPrepare(Out& out)
     }
 }
 
-/// §2.2, phase 2 (a), first half: collects the promises for this ballot, and the values in them.
+/// Collects the promises for this ballot, and the accepted values that they report (§2.2, first
+/// half of phase 2 (a)).
 void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message, Out& out)
 {
-    // A promise for an earlier ballot omits what the acceptor has accepted since.
+    // A promise for an earlier ballot does not count, because the acceptor may have accepted more
+    // proposals since it gave that promise.
     if (message.ballot != m_ballot) {
         out.ignoresBecause("it has given up ballot {}", message.ballot);
         backOffAfterLatePromise(moment, message, out);
@@ -106,8 +109,9 @@ bool Paxos::learnFromPromise(const Moment& moment, NodeId from, const Promise& m
     if (message.chosen <= m_chosenIndex) {
         return true;
     }
-    // This node misses too many chosen values, or the acceptor has discarded them. As leader, the
-    // node would take their slots for empty, and propose other values.
+    // The promise omits chosen values that this node lacks, because they are too many or the
+    // acceptor has discarded them. The node must learn them first. As leader, it would otherwise
+    // treat their slots as empty, and propose other values.
     if (message.first > m_chosenIndex + 1) {
         out.note("gives up ballot {}: must first learn what n{} knows", m_ballot, from.value);
         out.sleeps(subjectOfBallot(), "behind");
@@ -121,14 +125,15 @@ bool Paxos::learnFromPromise(const Moment& moment, NodeId from, const Promise& m
     learnChosen(moment, message.first, message.entries, message.chosen, out);
     applyChosen(moment, out);
     if (m_role != Role::Preparing) {
-        return false; // There is only one value to learn.
+        return false; // Phase 1 has ended, for example because the single decree is now known.
     }
     m_found.erase(m_found.begin(), m_found.upper_bound(m_chosenIndex));
     return true;
 }
 
-/// In mode=multi, the old disk's acceptances may still count, because the replaced acceptor gives
-/// no promise until their slots are chosen.
+/// Returns true if an incomplete quorum counts a vote from the acceptor's lost disk. In mode=multi,
+/// only promises must be forgotten. Acceptances from the lost disk may still count, because the
+/// acceptor gives no new promise until their slots are chosen.
 bool Paxos::mustForget(NodeId acceptor) const
 {
     const auto tally = isSingleDecree() ? m_tallies.find(1) : m_tallies.end();
@@ -153,8 +158,9 @@ void Paxos::forgetVotes(NodeId acceptor, Out& out)
     out.note("no longer counts the vote of n{}", acceptor.value);
 }
 
-/// Keeps the highest-numbered proposal for each slot (§2.2, P2c). If a value was chosen, that
-/// proposal has it. A lower-numbered one can have a value that was never chosen.
+/// Keeps the highest-numbered proposal for each slot (§2.2, P2c). If a value was chosen, the
+/// highest-numbered proposal has that value. A lower-numbered proposal can have a value that was
+/// never chosen.
 void Paxos::mergePromisedValues(Slot first, const Slots& entries)
 {
     for (std::size_t i = 0; i < entries.size(); ++i) {
@@ -191,7 +197,8 @@ void Paxos::beginPhase2IfQuorum(const Moment& moment, Out& out)
     }
 }
 
-/// §2.2, phase 2 (a): the proposer has a free choice only if no promise reports a value.
+/// Proposes the single decree (§2.2, phase 2 (a)). The proposer may propose its own value only if
+/// no promise reports an accepted value.
 void Paxos::proposeDecree(const Moment& moment, Out& out)
 {
     Entry proposal;
@@ -204,7 +211,8 @@ void Paxos::proposeDecree(const Moment& moment, Out& out)
             return !std::holds_alternative<Gap>(want.command);
         });
         if (own == m_wants.end()) {
-            // Clients only asked for the value, and none was chosen before this ballot.
+            // The waiting clients only inquire about the value and propose none. Phase 1 has shown
+            // that no value was chosen before this ballot.
             out.applies("answersNothing", m_ballot);
             m_role = idleRole();
             m_votes.clear();
@@ -305,9 +313,10 @@ void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
     redirectPending(NodeId{}, out);
 }
 
-/// Steps down if a value was chosen with a higher ballot. Otherwise a leader would tell its
-/// followers that the slot is chosen, and they would mistake its own proposal for the chosen value.
-/// An acceptor would accept a late proposal of a lower ballot although it knows the chosen value.
+/// Steps down if a value was chosen with a higher ballot than this node's ballot. Otherwise a
+/// leader would tell its followers that the slot is chosen, and they would mistake the leader's own
+/// proposal for the chosen value. Likewise, an acceptor would accept a late proposal of a lower
+/// ballot although it knows the chosen value.
 void Paxos::observeChosenBallot(const Moment& moment, Ballot ballot, Out& out)
 {
     if (ballot <= m_ballot) {

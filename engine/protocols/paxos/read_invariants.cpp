@@ -5,13 +5,13 @@
 #include <set>
 #include <utility>
 
-// The invariant for reads: a response is never older than any response that a client had received
-// before the request began.
+// This file checks that reads are fresh: a read never returns an older value than any client had
+// received before the read began.
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// Returns true if the node has sent its response for `slot`. An acceptor's response waits until
-/// its votes are on disk, so an earlier crash discards the response.
+/// Returns true if the node has sent its response for `slot`. An acceptor sends a response only
+/// once its votes are on disk, so a crash before then discards the response.
 bool hasLeft(const Step& step, NodeId node, Slot slot)
 {
     const auto* machine = step.machineOf(node);
@@ -65,7 +65,8 @@ public:
     }
 
 private:
-    /// A response that a client received: from `slot` on, the key had this value or a newer value.
+    /// A value that a client has seen in a response. In every state from `slot` on, the key has
+    /// this value or a newer value.
     struct SeenValue
     {
         std::string key{};
@@ -74,7 +75,7 @@ private:
     };
     struct UnsentResponse
     {
-        Slot executed = 0; ///< the slot that must be on the node's disk
+        Slot executed = 0; ///< the response is sent once this slot is on the node's disk
         SeenValue response{};
     };
     struct ReplicaProgress
@@ -159,7 +160,8 @@ private:
                 return true;
             });
         }
-        // If there are too many keys, remove those that were read longest ago.
+        // If there are too many keys, remove the keys whose last reported value is from an old
+        // slot.
         if (m_reported.size() > maxKeys) {
             const auto oldest = m_reported.begin()->second.slot;
             const auto newest = step.machine().lastApplied();

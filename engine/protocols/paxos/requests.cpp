@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-// The requests of clients.
+// This file handles client requests.
 namespace lightcone::protocols::paxos {
 
 bool Paxos::requireMode(Mode mode, RequestId id, Out& out) const
@@ -50,7 +50,7 @@ void Paxos::submitCommand(const Moment& moment, RequestId id, Command command, O
                                    [&](const Want& want) { return want.request == id; });
     if (!known) { // A retry of a pending request waits for the same reply.
         m_wants.push_back({id, std::move(command), 0});
-        out.ends(id); // This node may have turned away an earlier attempt.
+        out.ends(id); // Clear the marks of an earlier attempt that this node may have redirected.
         proposePending(moment, out);
         if (!m_wants.empty() && m_wants.back().slot == 0) {
             watchDeadline(moment, id);

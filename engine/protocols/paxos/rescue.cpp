@@ -8,11 +8,12 @@
 
 #include <algorithm>
 
-// An acceptor that has lost its disk has forgotten its promises and votes, and a proposer its
-// ballots. The node first waits for a report from a member of every quorum, and promises the
-// highest ballot that these members know. It promises nothing more until it has learned each slot
-// in which it may have voted. The members notify each proposer of the new disk, so that the
-// proposer forgets the votes of the old disk.
+// An acceptor that has lost its disk has forgotten its promises and votes, and a proposer has
+// forgotten its ballots. Before such a node rejoins, it waits until enough members have reported
+// their state that every quorum contains one of them. It then promises the highest ballot that
+// these members know. It gives no further promise until it has learned each slot in which it may
+// have voted. The members notify each proposer of the new disk, so that the proposer stops counting
+// votes from the old disk.
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -66,8 +67,9 @@ public:
         } else if (!isWitnessed) {
             preferLongestLog(paxos);
         }
-        // If every phase 1 quorum needs this node, it also needs all other acceptors, which
-        // together have every vote.
+        // If the other acceptors do not form a phase 1 quorum, no leader can be elected without
+        // this node, so it must give promises before it has caught up. That is safe: such a quorum
+        // also includes all other acceptors, which together have every vote.
         auto others = plan.acceptors;
         others.erase(paxos.self());
         m_isNeeded = isWitnessed && !plan.quorums.isPhase1Quorum(others);
@@ -164,7 +166,8 @@ private:
         m_isDone = true;
     }
 
-    /// Lets only the proposers with the longest log lead, after the operator has accepted the loss.
+    /// Restricts this node's promises to the nodes with the longest log. This is used when too few
+    /// members have intact data, and the operator has accepted the loss.
     void preferLongestLog(const Paxos& paxos)
     {
         const auto& plan = paxos.topology();
@@ -183,7 +186,9 @@ private:
     }
 
     node::Arrival m_arrival;
-    NodeSet m_electable; ///< the proposers that may get a promise, because they miss no slots
+    /// The proposers that may get a promise before this node has caught up, because they have the
+    /// longest log.
+    NodeSet m_electable;
     bool m_isNeeded = false;
     bool m_isDone = false;
     Ballot m_targetBallot = 0;

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-// Log compaction. The papers leave it open ("The Part-Time Parliament" §3.3.5 lets a priest's
-// ledger be copied). Here a node that needs discarded slots requests another node's snapshot in
-// pieces.
+// This file implements log compaction, which the papers do not specify ("The Part-Time Parliament"
+// §3.3.5 only lets a priest's ledger be copied). A node that needs discarded slots requests another
+// node's snapshot in pieces.
 namespace lightcone::protocols::paxos {
 
 void Paxos::considerSnapshot(const Moment& moment, Out& out)
@@ -18,8 +18,8 @@ void Paxos::considerSnapshot(const Moment& moment, Out& out)
     if (threshold == 0 || m_lastApplied < last + kv::snapshotInterval(threshold, keys)) {
         return;
     }
-    // A quarter of the slots stays, so that a node that is only slightly behind does not need the
-    // whole snapshot.
+    // The last snapshotThreshold / 4 executed slots stay in the log, so that a node that is only
+    // slightly behind does not need the whole snapshot.
     const auto keepAfter = m_lastApplied - threshold / 4;
     if (m_feeds.postpone(moment.now, feedLimits(), m_log,
                          {m_logStart, m_lastApplied, keepAfter, m_store.entries().bytes()})) {
@@ -36,12 +36,15 @@ void Paxos::considerSnapshot(const Moment& moment, Out& out)
 void Paxos::sendSnapshotPiece(const Moment& moment, NodeId to, const Learn& question, Out& out)
 {
     check(m_snapshot != nullptr, "only what a snapshot covers is discarded");
-    // An image (an encoded snapshot) stays as long as it helps the asker. If each new snapshot
-    // replaced the image, nodes that lag at the same time would start again and again.
+    // Keep the existing image (an encoded snapshot) as long as it covers slots that the asker
+    // needs. If each new snapshot replaced the image, several lagging nodes would keep forcing each
+    // other to restart their transfers.
     const bool helps = m_image && m_image->last >= question.from;
     const bool goesOn = helps && m_image->last == question.snapshot;
     auto* feed = m_feeds.find(to);
-    // If the log no longer begins where the image ends, the asker would need a second snapshot.
+    // Replace the image if the log no longer continues where the image ends, because the asker
+    // would then need a second snapshot. Keep the image while any node is in the middle of
+    // receiving it.
     const bool isOutdated = helps && !goesOn && feed != nullptr && m_image->last + 1 < m_logStart
         && std::ranges::none_of(m_feeds.to, [&](const auto& each) {
                                 return each.first != to && each.second.snapshot == m_image->last
@@ -73,9 +76,10 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const SnapshotPiece& me
         return;
     }
     if (m_role == Role::Leader) {
-        // The promises that this leader received included all values chosen earlier. The snapshot
-        // may also contain values chosen later with a higher ballot. Followers would mistake them
-        // for this leader's proposals.
+        // A leader needs no snapshot, because its promises included all values that were chosen
+        // before its ballot. The snapshot may also contain values that a higher ballot has chosen
+        // since. If this leader reported those slots as chosen, its followers would mistake its own
+        // proposals for the chosen values.
         out.ignoresBecause("a leader takes no snapshot from others");
         return;
     }

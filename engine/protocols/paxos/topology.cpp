@@ -16,7 +16,9 @@ Quorums::Quorums(const Parameters& parameters, const NodeSet& acceptors)
         m_phase1 = m_columns;
         m_phase2 = all / m_columns;
         if (disjoint && m_phase1 > 1) {
-            --m_phase1; // A row without one acceptor does not intersect that acceptor's column.
+            // The injected bug: a row that lacks one acceptor does not intersect that acceptor's
+            // column.
+            --m_phase1;
         }
         return;
     }
@@ -91,8 +93,8 @@ Topology::Topology(const Parameters& parameters)
     proposers.assign(proposing->begin(), proposing->end());
     acceptors = *accepting;
     if (parameters.mode == Mode::Multi) {
-        // A node that keeps a log also keeps the resulting state: otherwise the log could not be
-        // shortened.
+        // In mode=multi, every node is a learner. A node can compact its log only if it executes
+        // the commands and keeps the resulting state.
         for (std::uint32_t number = 1; number <= parameters.nodes; ++number) {
             learners.insert(NodeId(number));
         }

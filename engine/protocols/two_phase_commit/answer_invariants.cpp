@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-// Invariants of replies: what a client may conclude from a reply.
+// This file checks that a client can rely on a reply: a request that was reported as aborted never
+// commits.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -61,8 +62,8 @@ private:
         remember(waits ? m_waiting : m_sent, answer);
     }
 
-    /// Moves replies to m_sent once their record is durable, which is when they are sent. A crash
-    /// before that discards the reply.
+    /// Moves each reply from m_waiting to m_sent once its decision record is durable, because the
+    /// node sends the reply at that moment. Drops the reply if the node has crashed before then.
     void followDisk(const Step& step)
     {
         std::erase_if(m_waiting, [&](const AbortResponse& answer) {
@@ -88,7 +89,8 @@ private:
 
     static void remember(std::vector<AbortResponse>& answers, const AbortResponse& answer)
     {
-        constexpr std::size_t maxAnswers = 512; // so that a step costs no more late in a run
+        // The limit keeps the cost of a step from growing during a long run.
+        constexpr std::size_t maxAnswers = 512;
         if (answers.size() == maxAnswers) {
             answers.erase(answers.begin());
         }

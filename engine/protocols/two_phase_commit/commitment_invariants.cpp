@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-// AC1 to AC5 of Bernstein et al., §7.3: the definition of atomic commitment.
+// This file checks AC1 to AC5 of Bernstein et al., §7.3, which define atomic commitment.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -22,8 +22,9 @@ public:
         bool isOperators = false;
     };
 
-    /// Calls decided(transaction, before, now, others) for each new decision. `before` is the
-    /// node's own earlier decision, if it had one.
+    /// Calls decided(transaction, before, now, all) for each new decision of this step. `before` is
+    /// the node's own earlier decision, if it had one. `all` holds the earlier decisions of all
+    /// nodes.
     template <class Function>
     void observe(const Step& step, Function decided)
     {
@@ -36,7 +37,9 @@ public:
             const auto own = all.find(step.node());
             const auto before = own != all.end() ? std::optional(own->second) : std::nullopt;
             if (before && before->isOperators) {
-                return; // An operator has decided here; the node only learns the real decision.
+                // An operator's heuristic decision stays in effect on this node. Learning the real
+                // decision later is not a second decision.
+                return;
             }
             const Decision now{outcome, isOperators};
             decided(id, before, now, all);
@@ -150,7 +153,8 @@ public:
                 return;
             }
             for (const auto& [node, vote] : *votes) {
-                // A yes that was sent before the first observation is on its node's disk.
+                // The checker has not seen yes votes from before its first observation. A prepare
+                // record on the participant's disk stands in for such a vote.
                 const auto* disk = step.diskOf(node);
                 const bool isPrepared = disk != nullptr && disk->prepared.contains(id);
                 const bool lacks = vote == Ballot::None && !isPrepared;
@@ -252,7 +256,8 @@ private:
         return timer == Timer::Votes ? std::optional(parameters.voteTimeout) : std::nullopt;
     }
 
-    /// Records expired timers. A timeout runs on the coordinator's own clock, which may be fast.
+    /// Records which timeouts have expired. The checker follows the timers rather than the elapsed
+    /// time, because a timer runs on the coordinator's own clock, which may be fast.
     void noteTimeouts(const Step& step)
     {
         if (const auto timer = step.timer(); timer && timeoutOf(step, *timer)) {
@@ -292,8 +297,9 @@ private:
     RecentTransactions<AbortEvidence> m_known;
 };
 
-/// Checks the part of AC5 that single steps can show: a participant in doubt keeps asking. Random
-/// runs check that all nodes decide once all faults are repaired.
+/// Checks the part of AC5 that can be observed step by step: a participant in doubt keeps asking
+/// for the decision. The rest of AC5, that all nodes decide once all faults are repaired, is tested
+/// with random runs.
 class InDoubtKeepsAsking
 {
 public:
@@ -306,7 +312,7 @@ public:
         }
         auto& place = m_times[step.node()];
         const auto& parameters = step.machine().parameters();
-        // The node may have been paused, so a long gap between its steps counts only in part.
+        // Cap the time since the node's last step, because the node may have been paused.
         const auto gap = std::min(step.at() - place.last, parameters.inquiry / 4);
         place.last = step.at();
         if (step.restarted()) {
@@ -316,7 +322,8 @@ public:
             return !step.machine().branches().contains(each.first);
         });
         for (const auto& [id, branch] : step.machine().branches()) {
-            // A timer that is due but has not fired waits for a slow CPU.
+            // Do not count the time while the inquiry timer is overdue. Such a timer only waits for
+            // a slow CPU.
             const auto due = place.inquiries.find(id);
             const bool isQueued = due != place.inquiries.end() && due->second < step.at();
             if (!branch.participants.empty() && !isQueued) {

@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-// The coordinator's side of the first phase: asking for votes and counting them.
+// This file implements the coordinator's side of the first phase: it asks for votes and counts
+// them.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -50,15 +51,16 @@ std::uint64_t writtenBytes(const Operations& operations)
 
 } // namespace
 
-/// R*, §2: the first phase. All participants are asked at once.
+/// Begins the first phase (R*, §2) by sending Prepare to all participants at once.
 void TwoPhaseCommit::beginVoting(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
     const auto hearers = hearersOf(transaction, parameters().readOnlyVotes);
     const bool collects = isVariant(Variant::PresumedCommit) || isVariant(Variant::ThreePhase);
     if (collects && !hearers.empty()) {
-        // R*, PC: without this record, a coordinator that crashed would presume a commit that never
-        // happened.
+        // R*, PC: log the participants before asking for votes. Without this record, a coordinator
+        // that crashed before deciding would not know the transaction, and would presume that it
+        // committed.
         out.applies("savesParticipants", id);
         out.write(CollectingRecord{id, hearers, transaction.request, transaction.values});
     }
@@ -99,7 +101,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const VoteNo& 
     countVote(moment, from, message.transaction, Ballot::No, out);
 }
 
-/// Bernstein et al., §7.4: Commit when all votes are yes, Abort as soon as one is no.
+/// Counts a participant's vote. The coordinator commits when all votes are yes or read-only, and
+/// aborts as soon as one vote is no (Bernstein et al., §7.4).
 void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId id, Ballot ballot,
                                Out& out)
 {
@@ -231,15 +234,15 @@ void TwoPhaseCommit::awaitResponses(const Moment& moment, TransactionId id, Out&
     }
 }
 
-/// Extends a timeout and returns true if the participant is still responding to earlier messages.
-/// Such a participant is busy, not down. An abort would waste its work, and let the client add more
-/// to the queue.
+/// Extends a timeout and returns true if the awaited participants are still responding to earlier
+/// messages. Such participants are busy, not down. An abort would waste their work, and the
+/// client's next request would lengthen their queues.
 bool TwoPhaseCommit::extendsTimeout(const Moment& moment, Timer timer, TransactionId id,
                                     Out& out) const
 {
     const auto timeout = timer == Timer::Work ? parameters().workTimeout : parameters().voteTimeout;
-    // In a three-phase commit, participants rely on the coordinator's timeouts once they have
-    // voted.
+    // Three-phase commit never extends the vote timeout, because participants that have voted rely
+    // on the coordinator acting within that timeout.
     const bool isExtensible =
         timer == Timer::Work || (timer == Timer::Votes && !isVariant(Variant::ThreePhase));
     if (!isExtensible || !m_repeats.isQueued(id, moment.now, timeout)) {

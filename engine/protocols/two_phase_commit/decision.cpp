@@ -15,9 +15,10 @@ bool isTriedAgain(const Transaction& aborted, const Parameters& parameters)
 
 } // namespace
 
-/// R*, §2: all votes are yes. The coordinator forces a commit record and then sends COMMIT to all
-/// subordinates. Without that record, the coordinator could crash and abort a transaction that a
-/// participant has committed.
+/// Commits the transaction after all participants have agreed (R*, §2). The coordinator forces a
+/// commit record to disk, and then sends Commit to the participants that voted yes. Without that
+/// record, the coordinator could crash and then abort a transaction that a participant has
+/// committed.
 void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
@@ -94,7 +95,7 @@ void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason 
     }
     if (!waits && asked && !isVariant(Variant::PresumedAbort)
         && !isVariant(Variant::PresumedNothing)) {
-        out.write(EndRecord{id}, node::Sync::Lazy); // completes the collecting record
+        out.write(EndRecord{id}, node::Sync::Lazy); // The end record closes the CollectingRecord.
     }
     sendDecision(id, transaction, out);
     replyAborted(moment, id, transaction, out);
@@ -156,8 +157,8 @@ void TwoPhaseCommit::replyCommitted(TransactionId id, const Transaction& transac
 }
 
 /// Replies with Aborted, or schedules a rerun if a lock conflict caused the abort. The rerun keeps
-/// the original age, so it will not be the youngest transaction forever (Rosenkrantz, Stearns,
-/// Lewis 1978).
+/// the age of the first attempt, so that it cannot starve by always being the youngest transaction
+/// (Rosenkrantz, Stearns, Lewis 1978).
 void TwoPhaseCommit::replyAborted(const Moment& moment, TransactionId id,
                                   const Transaction& transaction, Out& out)
 {

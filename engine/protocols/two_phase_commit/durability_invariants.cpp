@@ -2,13 +2,14 @@
 
 #include <algorithm>
 
-// Invariants of the disk: records are written before the messages that depend on them, and stay
-// until no node needs them.
+// These invariants check that each log record is written before the messages that depend on it are
+// sent, and is kept until no node needs it.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
-/// Checks that a yes vote is durable. Messages leave only after the forced writes before them, so
-/// it is enough that the prepare record was forced since the last boot.
+/// Checks that a yes vote is durable. A message is sent only after all earlier forced writes are on
+/// disk. So the check only needs to see that the participant has forced the prepare record since
+/// its last boot, or already has the record on disk.
 class YesIsDurable
 {
 public:
@@ -84,13 +85,15 @@ public:
             }
         });
         step.forEachWritten<CommitRecord>([&](const CommitRecord& record) {
-            // The node that reported the commit has a record.
+            // A participant may pass on a commit without forcing its own record, because the node
+            // from which it learned the commit already has one.
             known[record.transaction] = node::Sync::Forced;
         });
         step.forEachWritten<EndRecord>([&](const EndRecord& record) {
-            // From now on the coordinator may presume a commit, although this record is not forced.
-            // Only a late AskDecision can still arrive, from a participant that has acknowledged
-            // the abort.
+            // Under presumed commit, the coordinator may respond with Commit once it has written
+            // the end record, although that record is not forced. Even for an aborted transaction
+            // this is harmless: only a late AskDecision can still arrive, from a participant that
+            // has already acknowledged the abort.
             if (step.machine().parameters().variant == Variant::PresumedCommit
                 && known.find(record.transaction) == nullptr) {
                 known[record.transaction] = node::Sync::Forced;
@@ -142,8 +145,9 @@ private:
     PerNode<RecentTransactions<node::Sync>> m_known;
 };
 
-/// R*, PA and PC: a coordinator that has forgotten a transaction presumes its outcome, and the
-/// presumption must be right.
+/// Checks that a coordinator does not forget a transaction too early. It presumes the outcome of a
+/// forgotten transaction (R*, PA and PC), so it must remember any other outcome while a participant
+/// is in doubt.
 class NothingForgottenTooEarly
 {
 public:
@@ -249,8 +253,9 @@ public:
         return verdict;
     }
 
-    /// Forgets the commits that no participant has learned of. An unobserved crash may have kept
-    /// their replies from being sent.
+    /// Forgets the commits that no participant has learned of. This is called after a gap in the
+    /// observation, during which a crash may have discarded the coordinator's replies to the
+    /// clients.
     void afterGap()
     {
         for (auto& [id, known] : m_all) {
@@ -267,8 +272,8 @@ private:
     {
         NodeSet writers{};
         RequestId acknowledged{}; ///< the request that got the reply Committed; empty until then
-        /// True once a participant has learned of the commit; matters only after a gap in the
-        /// observation.
+        /// True once a participant has learned of the commit. The flag matters only if the checker
+        /// has missed steps, or sees only one node.
         bool isFinal = false;
 
         void addTo(Hasher& hasher) const { node::addFingerprint(hasher, writers, acknowledged); }
@@ -288,7 +293,8 @@ private:
     {
         for (auto& [id, known] : m_all) {
             if (step.machine().placement().coordinatorOf(id) == step.node()) {
-                // A reply that was still waiting for the disk was never sent.
+                // If the session is not on disk, the reply was still waiting for that write when
+                // the coordinator crashed. The client never got that reply.
                 const auto session = step.disk().sessions.find(known.acknowledged.client);
                 const bool left = session != step.disk().sessions.end()
                     && session->second.sequence >= known.acknowledged.sequence;

@@ -1,8 +1,8 @@
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
-// A participant in doubt asks for the decision. Bernstein et al., §7.4, has the cooperative
-// termination protocol. R*, §2.2, PA and PC, has the coordinator's response about an unknown
-// transaction.
+// A participant in doubt asks for the decision. The cooperative termination protocol follows
+// Bernstein et al., §7.4. The coordinator's response about an unknown transaction follows R* (§2.2,
+// PA and PC).
 namespace lightcone::protocols::two_phase_commit {
 
 void TwoPhaseCommit::requestDecision(const Moment& moment, TransactionId id, Out& out)
@@ -91,17 +91,18 @@ void TwoPhaseCommit::replyAsCoordinator(NodeId from, TransactionId id, Out& out)
     }
 }
 
-/// Returns the outcome that a coordinator reports for an unknown transaction (R*, PA and PC). With
-/// presumed nothing, a coordinator that does not know the transaction has crashed before it
-/// decided, or all participants know the outcome. The same holds for three-phase commit, whose
+/// Returns the outcome that a coordinator reports for an unknown transaction (R*, PA and PC). Under
+/// presumed nothing, reporting an abort is safe: either the coordinator crashed before it decided,
+/// or all participants already know the outcome. The same holds for three-phase commit, whose
 /// collecting record is forced.
 Outcome TwoPhaseCommit::presumedOutcome() const
 {
     return isVariant(Variant::PresumedCommit) ? Outcome::Committed : Outcome::Aborted;
 }
 
-/// Bernstein et al., §7.4: a participant that has decided responds with the decision. A participant
-/// that has not voted yet may abort, and does so. An uncertain participant cannot help.
+/// Responds to another node's inquiry (Bernstein et al., §7.4). If this participant knows the
+/// decision, it sends the decision. If it has not voted yet, it aborts the transaction and sends
+/// Abort. If it is in doubt too, it sends Uncertain.
 void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionId id, Out& out)
 {
     if (const auto known = m_outcomes.find(id); known != m_outcomes.end()) {
@@ -126,9 +127,10 @@ void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionI
         return;
     }
     if (const auto coordinator = m_placement->coordinatorOf(id); id < m_below[coordinator]) {
-        // The transaction is over, and its outcome is forgotten. If the coordinator itself asks, it
-        // has lost its end record in a crash. The transaction was then aborted, because a commit
-        // would be on the coordinator's disk.
+        // The transaction is over, and this participant has forgotten the outcome. If the asker is
+        // the coordinator itself, the coordinator has lost its end record in a crash. In that case
+        // the transaction was aborted, because the coordinator would have found a commit on its
+        // disk.
         if (from == coordinator) {
             out.applies("tellsDecision", id);
             out.send(from, Abort{id});
@@ -138,8 +140,8 @@ void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionI
         }
         return;
     }
-    // A yes vote would be on this participant's disk. So it has lost its part in a crash, and will
-    // vote no.
+    // This participant has not voted yes, because a yes vote would be on its disk. It has no work
+    // for the transaction, for example after a crash, so it will vote no.
     out.note("has not voted on transaction {}, and aborts it", id);
     out.applies("abortsWhenAsked", id);
     m_outcomes[id] = Outcome::Aborted;

@@ -4,7 +4,8 @@
 #include <map>
 #include <set>
 
-// Invariants of isolation: transactions see only what a serial order would show.
+// These invariants check isolation: transactions see only values that a serial execution would show
+// them.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -61,8 +62,9 @@ struct Conflict
 };
 
 /// The serialization graph of the committed transactions (Bernstein et al., §2.3). An edge starts
-/// at the transaction that must come first. Each new edge starts a search for a cycle. Under
-/// two-phase locking, that search finds nothing beyond the new edge.
+/// at the transaction that must come first. Adding an edge triggers a search for a cycle. The
+/// search is cheap under two-phase locking, because the edge's target normally has no outgoing
+/// edges yet.
 class SerializationGraph
 {
 public:
@@ -141,8 +143,8 @@ public:
         if (step.restarted()) {
             forgetUnfinished(step);
         }
-        // The order matters: a commit can release a lock to a transaction that reads in the same
-        // step.
+        // Process the step's writes and messages in their original order. A commit can release a
+        // lock to another transaction, which then reads the committed value in the same step.
         step.forEachOutput([&](const auto& text) {
             std::visit([&](const auto& held) { observeOutput(step, held); }, text);
         });
@@ -155,7 +157,8 @@ public:
     }
 
 private:
-    /// For each version; earlier readers ended long ago.
+    /// The max number of readers that are remembered for each version. Readers beyond this limit
+    /// are dropped, oldest first, because they ended long ago.
     static constexpr std::size_t maxReaders = 64;
 
     struct KeyAtNode

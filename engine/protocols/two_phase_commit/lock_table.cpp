@@ -27,9 +27,9 @@ bool conflicts(const Lock& other, const LockRequest& requested)
 
 } // namespace
 
-/// Returns true if `other` gets a free lock before `waiter`. Under wait-die the youngest request
-/// goes first, because older transactions may wait for it. With timeouts, the earliest request goes
-/// first.
+/// Returns true if `other` gets a released lock before `waiter`. Under wait-die the youngest
+/// request goes first, because the remaining waiters are then older than the new holder and may
+/// keep waiting. With timeouts, the earliest request goes first.
 bool LockTable::isAhead(const Lock& other, const Lock& waiter) const
 {
     return m_deadlocks == Deadlocks::Timeout
@@ -126,7 +126,8 @@ std::vector<TransactionId> LockTable::grantNext(const std::string& key, Instant 
         }
         granted.push_back(next->transaction);
         const auto transaction = next->transaction;
-        std::erase_if(list, [&](const Lock& other) { // the shared lock that the upgrade replaces
+        std::erase_if(list, [&](const Lock& other) {
+            // An upgrade replaces the transaction's shared lock, so remove that lock.
             return !other.waits && other.key == key && other.transaction == transaction;
         });
         const auto winner = std::find_if(list.begin(), list.end(), [&](const Lock& other) {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-// Overload handling: the coordinator begins only as many transactions as a slow participant can
-// vote on in time. The papers do not cover this.
+// This file handles overload: the coordinator begins only as many transactions as a slow
+// participant can vote on in time. The papers do not cover overload.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -43,15 +43,18 @@ void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
             continue;
         }
         const auto undecided = undecidedAt(node);
-        // Repeated decisions of earlier transactions can fill the queue behind the work. A timeout
-        // is postponed if such a decision has just been acknowledged.
+        // A late vote may be caused by a queue even if this is the only undecided transaction:
+        // resent decisions of other transactions can be queued ahead of the Prepare. So rule out a
+        // queue only if no other transaction involves the participant, and the timeout was not
+        // extended. A timeout is extended if the participant has just acknowledged such a decision.
         const auto isEarlier = [&, participant = node](const auto& each) {
             return each.first != id && involves(each.second.operations, participant, *m_placement);
         };
         if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U
             && (!node::hasChange(parameters().release, "drainsDecisions")
                 || (isAbort && std::ranges::none_of(m_transactions, isEarlier)))) {
-            // The work has passed the participant's queue, so no limit can make this vote timely.
+            // The participant has already done the work, so its queue has drained. The vote is late
+            // because the participant is distant, and no concurrency limit can fix that.
             m_limits.of.erase(node);
             m_distant.insert(node);
         } else if (!isVoting || m_limits.limitOf(node) || (isAbort && !m_distant.contains(node))) {
@@ -60,7 +63,8 @@ void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
     }
 }
 
-/// Jitter makes single responses late, and a queue makes all of them late.
+/// Records a late response from the participant. Only several late responses in a row start a
+/// concurrency limit: a queue delays all responses, whereas jitter delays single responses.
 void TwoPhaseCommit::recordLate(NodeId participant)
 {
     constexpr std::uint32_t inRow = 8;
@@ -97,7 +101,9 @@ bool TwoPhaseCommit::refusesForOverload(RequestId id, const Operations& operatio
     return false;
 }
 
-/// Returns the load for m_repeats. Even a few duplicates congest a participant that has a limit.
+/// Returns the participant's load for m_repeats, normally the number of open transactions. For a
+/// participant with a concurrency limit, returns a load that is high enough to throttle
+/// retransmissions, because even a few duplicates would congest that participant.
 std::uint64_t TwoPhaseCommit::loadOn(NodeId participant) const
 {
     return m_limits.limitOf(participant) ? kv::Feed::little : m_transactions.size();

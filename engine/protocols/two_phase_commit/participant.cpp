@@ -3,7 +3,7 @@
 #include <iterator>
 #include <utility>
 
-// The participant: votes, and learns the decision.
+// This file implements the participant, which votes and then applies the decision.
 namespace lightcone::protocols::two_phase_commit {
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare& message, Out& out)
@@ -60,7 +60,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
     }
     out.disarm(Timer::Idle, id);
     if (branch.writes.empty() && parameters().readOnlyVotes) {
-        // R*, PA: either decision would leave this participant's data unchanged.
+        // R*, PA: this participant has written nothing, so it does not need to learn the decision.
         out.note("votes read-only on transaction {}", id);
         out.applies("votesReadOnly", id);
         out.send(from, VoteReadOnly{id});
@@ -70,7 +70,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         releaseLocks(moment, id, out);
         return;
     }
-    // R*, §2: a participant that can commit first forces a prepare record, and then sends its yes.
+    // R*, §2: the participant forces a prepare record to disk before it sends its yes vote.
     // Otherwise a crash could lose writes that the coordinator has decided to commit.
     const auto sync = hasBug(Mistake::VotesBeforeForced) ? node::Sync::Lazy : node::Sync::Forced;
     if (sync == node::Sync::Forced && !hasBug(Mistake::ReleasesAtPrepare)) {
@@ -147,7 +147,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
         out.applies("acceptsLateDecision", id);
     }
     if (id >= m_below[m_placement->coordinatorOf(id)]) {
-        // A late Work message then finds that the transaction is over.
+        // Remember the abort, so that a late Work message does not start the transaction again.
         m_outcomes.emplace(id, Outcome::Aborted);
     }
     acknowledge(id, Outcome::Aborted, out);
@@ -160,8 +160,9 @@ void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outco
 {
     const auto found = m_branches.find(id);
     const auto& branch = found->second;
-    // R*, §2: the record is forced, because the coordinator forgets the transaction after the
-    // acknowledgement. With PA and PC, a decision without an acknowledgement is not forced.
+    // R*, §2: the record is forced if the decision needs an acknowledgement, because the
+    // coordinator then forgets the transaction. Aborts under PA and commits under PC need no
+    // acknowledgement, so their records are not forced.
     const auto sync = needsAck(outcome) ? node::Sync::Forced : node::Sync::Lazy;
     if (outcome == Outcome::Committed) {
         out.write(CommitRecord{id}, sync);
@@ -198,9 +199,9 @@ void TwoPhaseCommit::acknowledge(TransactionId id, Outcome outcome, Out& out) co
     }
 }
 
-/// Drops the outcomes of the coordinator's transactions below `below`, which the coordinator has
-/// forgotten. replyAsPeer() handles later inquiries about them. A transaction that the coordinator
-/// forgot before this participant voted is aborted.
+/// Drops the outcomes of the coordinator's transactions with numbers below `below`, which the
+/// coordinator has forgotten. replyAsPeer() handles later inquiries about these transactions. Also
+/// aborts each of these transactions on which this participant has not voted yet.
 void TwoPhaseCommit::forgetBelow(const Moment& moment, NodeId coordinator, TransactionId below,
                                  Out& out)
 {

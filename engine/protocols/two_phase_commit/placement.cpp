@@ -97,7 +97,7 @@ NodeId Placement::ownerOf(std::string_view key) const
     } else if (last >= 'A' && last <= 'Z') {
         place = static_cast<std::uint32_t>(last - 'A');
     } else if (last >= '0' && last <= '9') {
-        // 1 is the first participant, 0 the tenth
+        // The digit 1 maps to the first participant, and the digit 0 to the tenth.
         place = static_cast<std::uint32_t>(last - '0') + 9;
         place = place == 9 ? 9 : place - 10;
     }

@@ -2,12 +2,13 @@
 
 #include <utility>
 
-// The first actions after a boot: R*, §2.2, the recovery process.
+// This file implements a node's first actions after a boot: the recovery process of R*, §2.2.
 namespace lightcone::protocols::two_phase_commit {
 
-/// Resends the decisions that not all participants have acknowledged. If votes were being
-/// collected, presumed commit aborts, because nothing was decided. In a three-phase commit the
-/// participants may have decided in the meantime, so the coordinator asks them.
+/// Restores the coordinator's transactions from disk, and resends the decisions that not all
+/// participants have acknowledged. Under presumed commit, a transaction that was still collecting
+/// votes is aborted. Under three-phase commit, the participants may have decided such a transaction
+/// in the meantime, so the coordinator asks them.
 void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& disk, Out& out)
 {
     constexpr TransactionId block = 100;
@@ -21,7 +22,7 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
         auto& transaction = m_transactions[id];
         transaction.request = pact.request;
         transaction.age = id;
-        // The transaction's operations are no longer known.
+        // Prevent a rerun, because the transaction's operations are not on disk.
         transaction.restarts = parameters().restarts;
         transaction.values = pact.values;
         for (const auto node : pact.participants) {
@@ -56,14 +57,15 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
     }
 }
 
-/// R*, §2.2: the participant asks the coordinator repeatedly about each prepared transaction, and
-/// takes its write locks again. Read locks are no longer needed, because the transaction takes no
-/// more locks anywhere.
+/// Restores the participant's state from disk (R*, §2.2). For each prepared transaction, the
+/// participant takes the write locks again and keeps asking the coordinator for the decision. Read
+/// locks are not needed, because a prepared transaction acquires no more locks on any node.
 void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& disk, Out& out)
 {
     constexpr std::uint64_t roundsInALife = 1'000'000;
     m_boot = disk.boot + 1;
-    // Responses to rounds from before the crash must not count.
+    // Each boot has its own range of round numbers for the termination protocol, so that responses
+    // to rounds from before the crash do not count.
     m_round = disk.boot * roundsInALife;
     m_store = disk.store;
     m_outcomes = disk.outcomes;

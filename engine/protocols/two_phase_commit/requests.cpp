@@ -4,13 +4,14 @@
 #include <algorithm>
 #include <utility>
 
-// The requests of clients and operators.
+// This file handles the requests of clients and operators.
 namespace lightcone::protocols::two_phase_commit {
 
 namespace {
 
-/// Handles a request that arrives after a newer one of its client. A refusal would be false if an
-/// earlier copy has taken effect, or may still do so.
+/// Handles a request that arrives after a newer request of the same client. With `keepsRefusals`,
+/// the request is ignored. A refusal would claim that the request had no effect, although an
+/// earlier copy of it may have committed, or may still commit.
 void dropOvertaken(RequestId id, bool keepsRefusals, TwoPhaseCommit::Out& out)
 {
     if (keepsRefusals) {
@@ -122,8 +123,9 @@ bool TwoPhaseCommit::keepsRefusals() const
     return node::hasChange(parameters().release, "keepsRefusals");
 }
 
-/// Refuses a valid transaction. The cause can pass, so without a record a late copy of the request
-/// would commit. The record is the abort of a transaction without work and without a reason.
+/// Refuses a valid transaction, and logs the refusal. The cause, such as overload, can be
+/// temporary, so without the record a late duplicate of the request could still commit. The refusal
+/// is logged as the abort of an empty transaction, with Reason::None.
 void TwoPhaseCommit::refuseFinally(RequestId request, std::string why, Out& out)
 {
     if (keepsRefusals()) {
@@ -186,7 +188,8 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
     }
     const auto known = m_sessions.find(id.client);
     if (known != m_sessions.end() && known->second.sequence >= id.sequence) {
-        // A duplicate must not decide about another transaction that is in doubt by now.
+        // The request is a duplicate or outdated. Executing it could decide a different
+        // transaction, which has become in doubt since.
         if (known->second.sequence == id.sequence) {
             out.applies("repeatsOutcome", known->second.transaction);
             out.reply(id, Resolved{known->second.transaction, *known->second.outcome});
@@ -217,7 +220,9 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
                        : fmt::format("{} is not in doubt", nameOf(self())));
         return;
     }
-    // A crash has deleted the sessions, so this may be a retry that meant the earlier transaction.
+    // Sessions do not survive a participant's crash. So a request without a transaction number may
+    // be the retry of a heuristic decision from before the crash, and must not decide a second
+    // transaction.
     const auto earlier = std::ranges::find_if(m_branches, [&](const auto& each) {
         return each.second.recovered && !each.second.worked
             && each.second.heuristic == heuristic.outcome;

@@ -40,8 +40,8 @@ TransactionId maxKnownTransaction(const TwoPhaseCommit& participant)
     return max;
 }
 
-/// Makes a restored coordinator skip the transaction numbers that the participants know. They would
-/// mistake a transaction with a used number for a late duplicate.
+/// Makes a restored coordinator skip the transaction numbers that the participants have already
+/// seen. The participants would mistake a new transaction with such a number for a late duplicate.
 node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
 {
     const auto& machine = node::machineOf<TwoPhaseCommit>(stored);

@@ -8,8 +8,9 @@
 // Where that assumption fails, the protocol is unsafe, as a lesson shows.
 namespace lightcone::protocols::two_phase_commit {
 
-/// Sends PreCommit after all votes were yes. A node that receives PreCommit is no longer uncertain.
-/// No node commits before all have received PreCommit.
+/// Sends PreCommit after all votes were yes. A participant that receives PreCommit knows that all
+/// voted yes, and is no longer "uncertain" in the sense of §7.5. No node commits before all
+/// operational participants have received PreCommit.
 void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
@@ -107,9 +108,9 @@ Standing TwoPhaseCommit::reportedStateOf(TransactionId id) const
                                                 : Standing::Uncertain;
 }
 
-/// Bernstein et al., §7.5: the operational processes elect a coordinator, which asks all processes
-/// for their states. A process that has crashed since it voted asks too, but decides only if all
-/// respond.
+/// Starts the termination protocol (Bernstein et al., §7.5): the operational processes elect a new
+/// coordinator, which asks all processes for their states. A process that has crashed since it
+/// voted may ask too, but decides only if all processes respond.
 void TwoPhaseCommit::startTermination(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
@@ -178,7 +179,9 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskState
     }
     out.applies("reportsState", id);
     out.send(from, StateReport{id, message.round, reportedStateOf(id)});
-    if (from < self() && !message.recovered) { // A node with a lower id is about to decide.
+    if (from < self() && !message.recovered) {
+        // A participant with a lower id is running the termination protocol, so postpone this
+        // node's own attempt.
         out.arm(Timer::Inquiry, decisionTimeoutOf(found->second), id);
     }
 }
@@ -228,7 +231,8 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
     }
     const bool committable = branch.phase == Phase::PreCommitted || status(Standing::Committable);
     if (branch.recovered) {
-        // All processes may have crashed. Only if all are back is it certain that none has decided.
+        // After a total failure, any process that is still down may have decided. So a recovered
+        // process decides only if all processes have reported their states.
         if (reports.size() == asked) {
             out.applies("decidesWithAll", id);
             decideAsCoordinator(moment, id, committable ? Outcome::Committed : Outcome::Aborted,
@@ -240,7 +244,7 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
         }
         return;
     }
-    if (!committable) { // TR3
+    if (!committable) { // TR3: abort if all operational processes are uncertain.
         out.note("nobody here could commit transaction {}: it is aborted", id);
         out.applies("abortsUncertain", id);
         decideAsCoordinator(moment, id, Outcome::Aborted, out);
@@ -277,8 +281,9 @@ void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id,
     }
 }
 
-/// Adopts, on the coordinator, a decision that a participant reports. The participants have decided
-/// while the coordinator was down, or one of them responds to its AskDecision.
+/// Makes the coordinator adopt a decision that a participant reports. Either the participants have
+/// decided without the coordinator, or a participant is responding to the coordinator's
+/// AskDecision.
 void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outcome outcome,
                                    Out& out)
 {

@@ -5,8 +5,8 @@
 #include <limits>
 #include <utility>
 
-// Reads and writes, one participant after the other, under strict two-phase locking: a participant
-// keeps a transaction's locks until it knows the outcome.
+// This file executes a transaction's reads and writes, on one participant after the other. It uses
+// strict two-phase locking: a participant keeps a transaction's locks until it knows the outcome.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -113,15 +113,17 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const WorkFail
     if (transaction->phase == Phase::Working) {
         part->second.vote = Ballot::No; // The participant has aborted, and needs no Abort.
     }
-    if (message.reason == Reason::Silence) { // The participant's first response may be lost.
+    if (message.reason == Reason::Silence) {
+        // The participant aborted after a timeout. Its first response may have been lost, so mark
+        // the coordinator's own wait as a cause too.
         out.givesUp(subjectOf(message.transaction));
         out.learns(subjectOf(message.transaction), "");
     } else {
         markReportedFailure(out, message.transaction);
     }
     out.applies("abortsFailedWork");
-    // The participant may have sent this before a crash, repeated the work after it, and be voting
-    // yes now. So it must acknowledge the decision.
+    // During voting, the sender still gets the Abort. It may have sent this WorkFailed before a
+    // crash, repeated the work after its restart, and be voting yes now.
     decideAbort(moment, message.transaction, message.reason, out);
 }
 
@@ -282,7 +284,7 @@ void TwoPhaseCommit::executeOperations(Branch& branch) const
     branch.worked = true;
 }
 
-/// Returns an empty string if the branch's changes can be committed.
+/// Returns the reason why the branch's changes cannot be committed, or an empty string if they can.
 std::string TwoPhaseCommit::reasonToVoteNo(const Branch& branch) const
 {
     if (!branch.objection.empty()) {

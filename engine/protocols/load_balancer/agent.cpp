@@ -46,7 +46,7 @@ void Agent::handleRequest(const Moment& moment, RequestId id, const Fetch& fetch
                                       [&](const auto& each) { return each.second.request == id; });
     if (underWay || repeatResponse(id, out) || redirectToHomeAgent(id, out)
         || redirectIfFailing(id, out) || shedIfOverloaded(id, out)) {
-        return; // A retry of a running request waits for that request's response.
+        return; // The request is handled, or is a retry that gets the running request's response.
     }
     const auto serial = ++m_serial;
     m_open[serial] = {id, fetch.key, moment.now, 0, 0, {}, {}};
@@ -75,9 +75,9 @@ bool Agent::redirectToHomeAgent(RequestId id, Out& out)
 }
 
 /// Redirects a new request to another agent if this agent's requests keep failing, and returns true
-/// if it did. Otherwise the client would stay with an agent that refuses, although another agent
-/// may reach the backends. The agent accepts a request that comes back, and so finds out when it
-/// works again.
+/// if it did. Otherwise the client would stay with this agent, although another agent may be able
+/// to reach the backends. If a redirected request comes back, this agent executes it, and so finds
+/// out when requests succeed again.
 bool Agent::redirectIfFailing(RequestId id, Out& out)
 {
     const auto& agents = m_topology.agents;
@@ -96,7 +96,7 @@ bool Agent::redirectIfFailing(RequestId id, Out& out)
     if (failures < parameters().passOnAfter) {
         return false;
     }
-    // Each of a client's requests goes to a different agent, because some agents may be down.
+    // Rotate the target with the request's sequence number, because some agents may be down.
     const auto own = static_cast<std::size_t>(std::ranges::find(agents, self()) - agents.begin());
     const auto other = agents[(own + 1 + id.sequence % (agents.size() - 1)) % agents.size()];
     out.note("has failed {} requests in a row: passes this one on to {}", failures,
@@ -224,7 +224,8 @@ NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
 
 void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out& out)
 {
-    // Only a late response distinguishes a long queue from balancers that are down.
+    // If all balancers have timed out, they are either down or overloaded. A late response shows
+    // that they are overloaded, so it lowers the limit of open requests.
     const bool allTimedOut = m_silent.size() == m_topology.balancers.size();
     const auto dropLateAnswer = [&] {
         out.applies("dropsLateAnswer");
@@ -324,8 +325,9 @@ void Agent::onAttemptTimeout(const Moment& moment, std::uint64_t about, Out& out
     m_silent[balancer] = moment.now;
     out.givesUp(subjects::attempt(self(), open.request, number));
     if (parameters().cancels) {
-        // An overloaded balancer may shed a message with a deadline. Otherwise it would do nothing
-        // but cancel the attempts that it has shed.
+        // The Cancel gets a deadline, so that an overloaded balancer may shed it. Otherwise that
+        // balancer would spend all its time on Cancel messages for attempts that it has already
+        // shed.
         out.sendWithin(toleratesSlowNodes() ? parameters().timeout : Duration::zero(), balancer,
                        Cancel{open.request, number});
     }
@@ -368,7 +370,7 @@ bool Agent::takeRetryToken()
     return true;
 }
 
-/// Exponential back-off with full jitter.
+/// Returns the delay before the next attempt, using exponential back-off with full jitter.
 Duration Agent::backOffDelay(std::uint32_t failures, Dice& dice) const
 {
     auto maximum = parameters().backOff;
@@ -410,7 +412,8 @@ void Agent::failRequest(std::uint64_t serial, std::string_view why, Out& out)
     finishRequest(serial, NodeId{}, out);
 }
 
-/// Marks all attempts as the joint reason, because a request fails only if all its attempts fail.
+/// Marks every attempt as a cause of the request's failure, because a request fails only if all its
+/// attempts fail.
 void Agent::markFailure(const Open& open, Out& out) const
 {
     for (const auto& each : open.underWay) {

@@ -68,7 +68,7 @@ void Backend::startJob(const Moment& moment, const Job& job, Out& out)
     m_running[serial] = job;
     markService(moment.now, job, out);
     const auto usual = static_cast<double>(drawServiceTime(parameters(), moment.dice).count());
-    constexpr double maximum = 1e17; // three years
+    constexpr double maximum = 1e17; // about three years, in nanoseconds
     const auto whole = std::min(usual * m_slow * coldStartFactor(moment.now), maximum);
     out.arm(Timer::Service, Duration(static_cast<std::int64_t>(whole)), serial);
 }
@@ -88,7 +88,8 @@ void Backend::onServed(const Moment& moment, std::uint64_t serial, Out& out)
     respond(job, Outcome::Served, out);
 }
 
-/// A request that is being served cannot be withdrawn.
+/// Removes a withdrawn request from the queue. A request that is already being served runs to
+/// completion.
 void Backend::onMessage(const Moment&, NodeId from, const Withdraw& withdraw, Out& out)
 {
     const auto erased = std::erase_if(m_waiting, [&](const Job& each) {
@@ -102,7 +103,8 @@ void Backend::onMessage(const Moment&, NodeId from, const Withdraw& withdraw, Ou
     }
 }
 
-/// A health check takes the same path as requests, so it fails when they fail.
+/// Responds to a health check. The check takes the same path as requests, so it fails with the same
+/// probability as they do.
 void Backend::onMessage(const Moment& moment, NodeId from, const Probe& probe, Out& out)
 {
     const bool passes = hasBug(Mistake::ShallowHealthChecks) || !moment.dice.chance(m_failing);
@@ -212,8 +214,9 @@ void Backend::markService(Instant now, const Job& job, Out& out) const
     }
 }
 
-/// Marks why a job finds the backend busy. A queue grows because the backend is slow, or because it
-/// gets the share of other backends. A single queued job is normal, and indicates neither.
+/// Marks why a job finds the backend busy. A queue has two possible causes: this backend is slow
+/// (subjects::backlog), or it gets the share of other backends (subjects::shortage). The first job
+/// in a queue is normal, and is not attributed to a shortage.
 void Backend::markBusy(const Job& job, Out& out) const
 {
     if (!out.isMarking()) {
@@ -225,7 +228,8 @@ void Backend::markBusy(const Job& job, Out& out) const
         out.works(subjects::backlog, "service");
         out.infers(subjects::backlog, "", subjects::job(m_running.begin()->second));
     }
-    // A sender that was paused sends all its waiting requests in one burst.
+    // Detect a burst of requests, and attribute it to the senders. An agent or balancer that was
+    // paused sends all its waiting requests at once.
     constexpr std::size_t burst = 8;
     constexpr Duration moment = std::chrono::milliseconds(10);
     if (m_waiting.size() == burst && job.arrived - m_waiting.front().arrived < moment) {

@@ -8,8 +8,8 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-/// A ticket's high bits hold the balancer's boot number, so that responses to an earlier boot match
-/// no ticket.
+/// A ticket identifies a forwarded request. Its high bits hold the balancer's boot number, so that
+/// a response to a request from an earlier boot matches no current ticket.
 constexpr std::uint64_t bootBits = 32;
 
 void explainFailure(Outcome outcome, NodeId backend, const Topology& plan, LoadBalancer::Out& out)
@@ -56,13 +56,15 @@ void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
             m_configuration.drained.contains(backend) ? Standing::Drained : Standing::Up;
     }
     Health(m_node).markShortage(out);
-    // Balancers that probe at the same time would all see the same state.
+    // Start probing at a random time. Balancers that probe simultaneously would all see the same
+    // state of the backends.
     out.arm(Timer::Probe, moment.dice.between(Duration::zero(), parameters().probeEvery));
 }
 
 void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out& out)
 {
-    // A duplicate could go to a second backend, which would execute the request again.
+    // Ignore a duplicate Ask. It could go to a second backend, which would execute the request
+    // again.
     const bool known = std::any_of(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
         const auto& job = each.second;
         return job.request == ask.request && job.attempt == ask.attempt && job.agent == from;
@@ -112,7 +114,9 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Response& resp
         out.applies("relays", job->second.agent);
         finishAttempt(moment, job, response.outcome, out);
     } else {
-        if (response.report.running >= parameters().concurrency) { // Requests have been queued.
+        if (response.report.running >= parameters().concurrency) {
+            // All of the backend's workers are busy, so the response was probably late because of a
+            // queue.
             m_limits.recordLate(from);
         }
         out.applies("dropsLateAnswer");
@@ -129,7 +133,8 @@ void Balancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
         return !m_node.isUsable(each.first) || m_limits.limitOf(each.first)
             || each.second.inFlight > fewOpenRequests;
     };
-    // While another backend has room, a queue is a matter for the balancing algorithm.
+    // Start limiting the backend only if no backend has room. Otherwise the balancing algorithm
+    // should avoid the queue by choosing another backend.
     if (limitsBackends()
         && (m_limits.limitOf(backend) || std::ranges::all_of(m_backends, isFull))) {
         m_limits.recordTimeout(backend, m_backends[backend].inFlight);
@@ -157,8 +162,8 @@ void Balancer::finishAttempt(const Moment& moment, LoadBalancer::Jobs::const_ite
     Health(m_node).recordOutcome(moment, job, outcome, out);
 }
 
-/// Counts a failure as an open request for as long as a timeout would have taken. Otherwise a
-/// backend that fails immediately looks idle and gets all requests.
+/// Keeps counting a failed request as open until its timeout would have expired. Otherwise a
+/// backend that fails immediately would look idle and get all requests.
 void Balancer::penalise(const Moment& moment, const Errand& job, Ticket ticket, Out& out)
 {
     const auto rest = job.sentAt + parameters().upstreamTimeout - moment.now;
@@ -178,7 +183,8 @@ void Balancer::endPenalty(std::uint64_t about, Out& out)
     --m_backends[backend].penalties;
 }
 
-/// A cancelled attempt has no result, but its duration so far is a lower bound of the latency.
+/// Cancels an attempt and withdraws it from the backend. The attempt's duration so far is a lower
+/// bound of the backend's latency, so it can only raise the latency estimate.
 void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel, Out& out)
 {
     const auto place = std::find_if(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {

@@ -136,7 +136,8 @@ std::vector<node::ParameterCard> backendCards()
     return {
         {.name = "service",
          .text = "The distribution of service times: constant, exponential, logNormal or bimodal."},
-        // `live` keeps the service time from being scaled with the round-trip time.
+        // Setting `live` keeps real clusters from scaling the service time with their round-trip
+        // time, as they do with other durations.
         {.name = "serviceTime",
          .text = "The mean service time.",
          .live = "10ms",

@@ -24,8 +24,8 @@ void describeNodes(node::Pictures& pictures)
         {"Fail requests", "member=backend and !failing", "fail 1"},
         {"Stop failing", "member=backend and failing", "fail 0"},
     };
-    // With a shorter tail of service times, backends can be busy enough to have queues while no
-    // healthy request is slow.
+    // New runs use service times with a shorter tail than the default. Backends can then be busy
+    // enough to have queues, without any request being slow in a healthy cluster.
     pictures.fields.insert(pictures.fields.end(),
                            {{"newRun.service", "", "logNormal"},
                             {"newRun.spread", "", "0.5"},

@@ -93,7 +93,8 @@ void Configurator::handleRequest(const Moment& moment, RequestId id, const Undra
     OperatorHandler(m_node).confirmChange(id, out);
 }
 
-/// The change takes effect at once, and is on disk before any other node sees it.
+/// Applies a new configuration at once, and sends it to the other balancers. The messages wait
+/// until the configuration is on disk.
 void Configurator::applyConfiguration(const Moment& moment, Configuration configuration, Out& out)
 {
     markChange(configuration, out);
@@ -108,8 +109,8 @@ void Configurator::applyConfiguration(const Moment& moment, Configuration config
     sendConfiguration(out);
 }
 
-/// Returns the next version number. Each balancer has its own residue class, so no two balancers
-/// ever use the same number.
+/// Returns the next version number. No two balancers ever use the same number: with three
+/// balancers, the first uses 1, 4, 7, … and the second uses 2, 5, 8, …
 std::uint64_t Configurator::nextVersion() const
 {
     const auto count = m_topology.balancers.size();
@@ -142,7 +143,8 @@ void Configurator::onMessage(const Moment& moment, NodeId from, const Configure&
         out.ignoresBecause("the settings do not fit its backends");
         return;
     }
-    // A late message with an older version would undo a drain, or restore old weights.
+    // Apply only a newer version. A late message with an older version would undo a drain, or
+    // restore old weights.
     if (reported.configuration.version > m_configuration.version) {
         m_weightsToCome.clear();
         out.disarm(Timer::Weigh);

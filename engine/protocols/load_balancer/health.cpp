@@ -26,7 +26,8 @@ void Health::sendProbes(const Moment& moment, Out& out)
     for (const auto backend : m_topology.backends) {
         if (m_round != firstProbeRound() && m_backends[backend].probe != m_round) {
             recordProbeResult(moment, backend, false, out);
-            // A single late check may be jitter.
+            // Count the missed probe towards a concurrency limit only if the backend is down or
+            // already has a limit. A single late probe may be jitter.
             if (limitsBackends() && (m_backends[backend].down || m_limits.limitOf(backend))) {
                 m_limits.recordTimeout(backend, m_backends[backend].inFlight);
             }
@@ -57,7 +58,8 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
     }
     out.applies("notesProbe");
     upstream.probe = m_round;
-    // A probe waits only for the backend's CPU and links, and not for its service times.
+    // A probe does not queue behind the backend's jobs. So its round trip measures only the delays
+    // of the backend's CPU and links.
     const auto roundTrip = moment.now - m_probedAt;
     const bool wasDown = upstream.down;
     if (!wasDown) {
@@ -81,8 +83,10 @@ void Health::recordLateProbe(const Moment& moment, NodeId backend, std::uint64_t
     }
 }
 
-/// A backend gets no requests while it is down, which is a trial of the lowest limit. If that has
-/// not even halved the round trip, distance made the probes late, and no limit can cure that.
+/// Removes the concurrency limit of a backend that has come back up, if queueing did not cause its
+/// late probes. The backend got no requests while it was down, so `idleRoundTrip` includes no
+/// queueing. If the late probes took less than twice as long, distance made them late, and a limit
+/// cannot help.
 void Health::checkLimit(NodeId backend, Duration idleRoundTrip)
 {
     const auto late = m_lateProbes.find(backend);
@@ -177,8 +181,9 @@ void Health::recordOutcome(const Moment& moment, const Errand& job, Outcome outc
     }
 }
 
-/// Finagle's peak EWMA: an increase counts at once, a decrease gradually. A failure counts like a
-/// timeout.
+/// Updates the backend's latency estimate with Finagle's peak EWMA: a higher latency replaces the
+/// estimate at once, and a lower latency reduces it gradually. A failed request counts as taking at
+/// least upstreamTimeout.
 void Health::updateLatency(const Moment& moment, Upstream& upstream, Outcome outcome, Duration took)
 {
     if (outcome != Outcome::Served && !hasBug(Mistake::FailuresLookIdle)) {
@@ -196,7 +201,8 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     const auto backend = failed.backend;
     auto& upstream = m_backends[backend];
     const auto after = parameters().ejectAfter;
-    // Without a cap, a fault that all backends share would eject them all, and fail each request.
+    // The number of ejected backends is capped. Otherwise a fault that all backends share would
+    // eject them all, and every request would fail.
     const auto ejected = std::count_if(m_backends.begin(), m_backends.end(),
                                        [](const auto& each) { return each.second.ejected; });
     // Rule: ejects
@@ -230,8 +236,9 @@ void Health::readmit(const Moment& moment, NodeId backend, Out& out)
     updateStatus(moment, backend, out);
 }
 
-/// As in Envoy, each interval in which a backend is healthy lowers its ejection count by one. If
-/// the backend's last request failed, it must first serve a request.
+/// Lowers the backend's ejection count by one for each interval of forgiveEvery in which the
+/// backend was healthy, as in Envoy. If the backend's last request failed, the count stays until
+/// the backend has served a request.
 void Health::decayEjectionCount(const Moment& moment, NodeId backend)
 {
     const auto found = m_healthySince.find(backend);
@@ -295,7 +302,7 @@ void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
         out.note("drains {}", name);
         break;
     case Standing::Ejected:
-        break; // already reported
+        break; // considerEjection() has already written the note.
     }
     if (!m_node.isUsable(backend)) {
         upstream.startedSlowlyAt.reset();
@@ -340,8 +347,8 @@ Duration Health::decayedLatency(const Upstream& upstream, Instant now) const
                                               * decayFactor(upstream, now)));
 }
 
-/// Combines the reasons of all backends that are not fully up into one subject, so that a request
-/// needs only one mark for them.
+/// Collects the reasons why backends are down, ejected, drained or in slow start in the subject
+/// `shortage`. A delayed request then needs only one mark to refer to all of these reasons.
 void Health::markShortage(Out& out) const
 {
     if (!out.isMarking()) {

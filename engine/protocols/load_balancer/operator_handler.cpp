@@ -5,12 +5,13 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-constexpr std::size_t maxOperators = 128; ///< clients whose newest change is remembered
+/// The max number of clients whose newest change is remembered.
+constexpr std::size_t maxOperators = 128;
 
 } // namespace
 
-/// Returns true if the change is new and meant for this tier. Otherwise this function has refused
-/// the request, or handled it as a duplicate.
+/// Returns true if the change is new and meant for this node's tier. Otherwise refuses the request
+/// or handles it as a duplicate, and returns false.
 bool OperatorHandler::admitChange(Tier requested, RequestId id, Out& out) const
 {
     if (tier() == requested) {

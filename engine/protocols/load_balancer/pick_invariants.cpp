@@ -9,7 +9,8 @@
 #include <tuple>
 #include <utility>
 
-// Invariants of a balancer's choices: which backends it uses, how often, and how carefully.
+// These invariants check a balancer's choice of backends: availability, shares, slow start and
+// ejection.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -18,8 +19,8 @@ bool isUp(Standing status)
     return status == Standing::Up || status == Standing::SlowStart;
 }
 
-/// Checks that no request goes to a backend that is out of service, according to what the balancer
-/// knew before the step and the operators' settings on its disk.
+/// Checks that no request goes to a backend that is down, ejected or drained. The check uses the
+/// balancer's view from before the step, and the operators' settings on the balancer's disk.
 class OnlyBackendsThatAreUp
 {
 public:
@@ -113,7 +114,8 @@ public:
         auto& seen = m_balancers[step.node()];
         Verdict verdict;
         step.forEachSent<Forward>([&](NodeId to, const Forward& forward) {
-            // Further attempts avoid the backends where the request has failed.
+            // Restart the count after a retry or hedge, which avoids some backends, and during slow
+            // start. Both distort the shares.
             if (forward.attempt > 1 || !seen.choices.steady) {
                 seen.picked.clear();
                 seen.picks = 0;
@@ -191,8 +193,9 @@ private:
     PerNode<PickCounts> m_balancers;
 };
 
-/// Checks that, with least connections, a backend that only fails does not get most of any `window`
-/// requests while two other backends are available.
+/// Checks that least connections does not favour a backend whose requests all fail. Such a backend
+/// may get at most `maxPicks` of any `window` consecutive requests, provided that it has at most a
+/// third of the candidates' total weight.
 class FailuresAttractNoLoad
 {
 public:
@@ -229,7 +232,8 @@ public:
 private:
     static constexpr std::size_t window = 64;
     static constexpr std::ptrdiff_t maxPicks = 48;
-    static constexpr std::uint64_t nothingBut = 16; ///< consecutive failures
+    /// A backend counts as always failing after this many consecutive failures.
+    static constexpr std::uint64_t nothingBut = 16;
 
     struct RecentPicks
     {
@@ -343,9 +347,9 @@ private:
     PerNode<PerNode<BackendUptime>> m_balancers;
 };
 
-/// Checks that a backend is ejected after too many consecutive failures, counted from the results
-/// that the balancer returns to agents. A request from before the backend came back says nothing
-/// about the backend's current state.
+/// Checks that a backend is ejected after too many consecutive failures. The checker counts the
+/// failures in the results that the balancer returns to agents. It ignores the failure of a request
+/// that was sent before the backend last came back into service.
 class FailingBackendsAreEjected
 {
 public:
@@ -404,18 +408,19 @@ private:
         bool ejected = false;
         std::uint64_t boot = 0;
         std::uint32_t failures = 0;
-        std::uint32_t turn = 0; ///< how often the backend has come back
+        std::uint32_t turn = 0; ///< how often the backend has come back into service
     };
 
     struct BalancerRecord
     {
         PerNode<BackendFailures> backends{};
-        /// By agent, request and attempt: the backend's turn when the attempt was sent.
+        /// The backend's `turn` at the time when each attempt was sent. The key is the agent, the
+        /// request and the attempt's number.
         std::map<std::tuple<NodeId, RequestId, std::uint32_t>, std::uint32_t> sent{};
     };
 
-    /// At the first observation, derives from the balancer's state which requests predate their
-    /// backend's return.
+    /// Initialises `seen.sent` at the first observation. The balancer's state shows which open
+    /// requests were sent before their backend last came back into service.
     static void initFromState(const LoadBalancer& machine, BalancerRecord& seen)
     {
         for (const auto& [ticket, job] : machine.forwardedRequests()) {

@@ -12,7 +12,7 @@ namespace {
 /// A backend's share is averaged over about this many recent picks.
 constexpr std::uint64_t sharesOf = 64;
 
-/// A backend in slow start takes part in at least this share of the choices.
+/// A backend in slow start is a candidate in at least this fraction of the picks.
 constexpr double minSlowStartShare = 0.1;
 
 /// Round robin completes at least this many rounds between two restarts.
@@ -69,8 +69,9 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
                   &out);
 }
 
-/// Keeps a separate round-robin position for each region. With one shared position, requests that
-/// alternate between two regions would always get the first backend of each.
+/// Picks a backend by round robin, with a separate position for each region. With one shared
+/// position, requests that alternate between two regions would always get the first backend of each
+/// region.
 NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 {
     const auto region = m_topology.regionOf(list.front().backend);
@@ -82,8 +83,8 @@ NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
     return m_turn.last;
 }
 
-/// Restarts round robin for a new configuration. Changes in quick succession do not restart it, or
-/// the last backends would never get their turn.
+/// Restarts round robin for a new configuration, unless the last restart was less than
+/// `wholeRounds` rounds ago. With frequent restarts, the last backends would never get their turn.
 void Picker::restartRoundRobin()
 {
     if (!parameters().keepsTurns) {
@@ -167,8 +168,8 @@ void Picker::removeAvoided(const Ask& ask, Candidates& list) const
     }
 }
 
-/// A backend in slow start takes part in a choice with a probability that grows until slow start
-/// ends.
+/// Randomly removes backends in slow start from the candidates. The probability that such a backend
+/// stays grows until its slow start ends.
 void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
 {
     keepIfAny(list, [&](const Candidate& each) {
@@ -179,8 +180,8 @@ void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
     });
 }
 
-/// For algorithms that ignore the cost: removes the backends that cost more than `tolerance` times
-/// the median.
+/// Removes the backends that cost more than `tolerance` times the median cost. This lets a strategy
+/// affect the algorithms that ignore costs, such as round robin.
 void Picker::removeCostly(Candidates& list) const
 {
     const auto strategy = parameters().strategy;
@@ -205,16 +206,17 @@ double Picker::costOf(const Upstream& upstream, Instant now) const
     case Strategy::Geography:
         return open;
     case Strategy::Performance: {
-        // Finagle's peak EWMA: latency times waiting requests. A backend without measurements
-        // counts as the fastest, so that it gets measured.
+        // The cost is the latency estimate times the open requests, as in Finagle's peak EWMA. A
+        // backend without measurements counts as the fastest, so that it gets a request and is
+        // measured.
         const auto latency =
             std::max<std::int64_t>(Health(m_node).decayedLatency(upstream, now).count(), 1);
         return static_cast<double>(latency) * open;
     }
     case Strategy::Load: {
-        // Requests that other balancers have sent since the report are unknown. With
-        // Reports::Probes, no requests count until the next report, as in the bulletin board model
-        // of Mitzenmacher 2000.
+        // The cost is the reported load plus this balancer's requests since the report. The
+        // requests of other balancers are unknown. With Reports::Probes, this balancer's own
+        // requests do not count either, as in the bulletin board model of Mitzenmacher 2000.
         const auto& report = upstream.report;
         const auto own = parameters().reports == Reports::Probes ? 0 : upstream.sinceReport;
         return 1.0 + report.waiting + report.running + own + upstream.penalties

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <fmt/ranges.h>
 
-// Invariants of requests: one response for each request, limits and budgets, and the same settings
-// for a version on all balancers.
+// These invariants check that each request gets one response, that limits and retry budgets hold,
+// and that a configuration version has the same weights on all balancers.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -29,7 +29,8 @@ public:
             return std::nullopt;
         }
         if (!m_agents.contains(step.node()) || step.restarted()) {
-            // At the first observation, take what happened before from the agent's state.
+            // At the first observation and after a restart, copy the open and ended requests from
+            // the agent's state.
             m_agents[step.node()] = AgentRequests{openAt(step), endedAt(step)};
             return std::nullopt;
         }
@@ -96,7 +97,9 @@ private:
         const auto before = known.ended.find(request);
         const bool meantForOthers = before == known.ended.end() && !done;
         if (meantForOthers || (before != known.ended.end() && before->second == done)) {
-            return std::nullopt; // An agent also refuses operators' requests, which are never open.
+            // The response repeats an earlier response, or refuses a request that was never open,
+            // such as an operator's request.
+            return std::nullopt;
         }
         return before == known.ended.end()
             ? fmt::format("{} answers {}, which is not open", step.name(), textOf(request))
@@ -104,7 +107,7 @@ private:
                           textOf(request));
     }
 
-    /// Limits the remembered results to about those that the agent itself keeps.
+    /// Forgets old results, so that the checker keeps at most about twice as many as the agent.
     static void forgetOld(const Step& step, AgentRequests& known)
     {
         if (known.ended.size() > 2 * step.machine().endedRequests().size() + 1) {
@@ -204,8 +207,9 @@ private:
     }
 };
 
-/// Checks that a version has the same weights on all balancers. A version counts only once it is on
-/// disk: until then a crash can undo it, and no message that depends on it has left.
+/// Checks that a configuration version has the same weights on all balancers. A version counts only
+/// once it is on disk. Until then a crash can undo the version, and no message that depends on it
+/// has been sent.
 class OneVersionOneSetOfWeights
 {
 public:

@@ -6,7 +6,8 @@
 #include <algorithm>
 #include <chrono>
 
-// A disk holds the number of boots and, on a balancer, the operators' changes.
+// A node's disk holds only its boot number and, on a balancer, the configuration that operators
+// have set.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -29,8 +30,9 @@ public:
     {
         const auto& machine = node::machineOf<LoadBalancer>(stored);
         node::Opening opening;
-        // Use the time in seconds as the boot number, because balancers ignore reports with a lower
-        // number than before. No node boots more than once a second.
+        // The new boot number must exceed the forgotten one, because balancers ignore load reports
+        // with a lower boot number than before. The time in seconds is high enough, because no node
+        // boots more than once a second.
         const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(m_arrival.declared);
         const auto boot = std::max(machine.boot(), static_cast<std::uint64_t>(seconds.count()));
         opening.writes.push_back(node::makePayloadOf<Write>(Booted{boot}));

@@ -11,8 +11,9 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// Returns the keys that fit into a min window, from a random key on. A whole leaf could hold the
-/// link to a busy peer for longer than an operation may take. Later comparisons cover the rest.
+/// Returns a sample of a Merkle leaf: the keys that fit into the smallest flow-control window,
+/// starting at a random key. Sending the whole leaf could occupy the link to a busy peer until
+/// operations time out. Later comparisons cover the other keys.
 Exchange sampleOf(const node::Moment& moment, const Exchange& whole)
 {
     Exchange sample{whole.range, whole.place, {}, false};
@@ -31,8 +32,8 @@ Exchange sampleOf(const node::Moment& moment, const Exchange& whole)
 
 } // namespace
 
-/// Starts to compare one range with one of its other replicas. Successive calls cycle through all
-/// pairs of range and replica.
+/// Starts a Merkle comparison of one key range with another replica of that range. Successive calls
+/// cycle through all pairs of range and replica.
 void AntiEntropy::startNextComparison(Out& out)
 {
     std::vector<std::pair<NodeId, std::uint32_t>> pairs;
@@ -66,7 +67,8 @@ void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Compare& co
     }
     if (!m_trees.isLeaf(place)) {
         out.applies("narrowsDown");
-        // A busy peer gets one random child. Later comparisons cover the rest of the tree.
+        // If the peer is busy, compare only one child, chosen at random. Later comparisons cover
+        // the rest of the tree.
         const auto skipped = Pacer(m_node).isBusy(from) ? 2 * place + moment.dice.next() % 2 : 0;
         for (const auto child : {2 * place, 2 * place + 1}) {
             if (child != skipped) {
@@ -89,9 +91,9 @@ void AntiEntropy::sendLeaf(const Moment& moment, NodeId to, const MerkleLeaf& le
     sendInParts(moment, to, {range, place, m_trees.keysOf(m_versions, range, place), true}, out);
 }
 
-/// Sends a leaf, split into several messages if it is large. The parts request no reply, because
-/// each reply would repeat the other parts. The receiver's keys arrive later, through a comparison
-/// in the opposite direction.
+/// Sends the keys of a Merkle leaf, split into several messages if the leaf is large. A part
+/// requests no reply, because the receiver would send back the keys of all other parts. Keys that
+/// only the receiver has arrive later, through a comparison in the opposite direction.
 void AntiEntropy::sendInParts(const Moment& moment, NodeId to, const Exchange& whole, Out& out)
 {
     if (Pacer(m_node).failsOperations(to) && !whole.keys.empty()) {

@@ -12,8 +12,9 @@
 
 namespace lightcone::protocols::replication {
 
-/// Returns true if the sender is this node's primary or chain predecessor (the tail, for a joining
-/// node), and its view has not ended.
+/// Returns true if the sender's view is current, and the sender is the node that should ship the
+/// log to this node. That is the primary or the chain predecessor, or the tail if this node is
+/// joining a chain.
 bool Backup::acceptsSender(NodeId from, const View& theirs, Out& out)
 {
     if (theirs.epoch < m_promised) {
@@ -30,8 +31,9 @@ bool Backup::acceptsSender(NodeId from, const View& theirs, Out& out)
     return true;
 }
 
-/// Returns true if this node is outside the chain, and would get no lease in time as its tail. It
-/// then ignores the tail, so the tail does not ask the monitor to admit it.
+/// Returns true if this node should not join the chain, because the monitor's leases reach it too
+/// late or not at all. A joining node becomes the tail, which cannot serve without a lease. Such a
+/// node ignores the current tail's messages, so the tail does not ask the monitor to admit it.
 bool Backup::staysOutOfChain(const Moment& moment) const
 {
     const bool hearsLate =
@@ -39,9 +41,9 @@ bool Backup::staysOutOfChain(const Moment& moment) const
     return (m_untoldViews >= viewsUntilDeaf || hearsLate) && !isMember(self());
 }
 
-/// Returns true if a chain node acknowledges the entries before it passes them on. If its links
-/// share a queue, the acknowledgement would otherwise wait for the whole batch, and the predecessor
-/// would stay idle meanwhile.
+/// Returns true if this chain node should acknowledge the entries before it forwards them to its
+/// successor. If the node's links share one send queue, the acknowledgement would otherwise wait
+/// behind a large batch, and the predecessor would be idle meanwhile.
 bool Backup::acknowledgesFirst(const Ship& ship) const
 {
     return successor() && toleratesSlowNodes()
@@ -125,9 +127,9 @@ void Backup::requestEntries(const Moment& moment, NodeId from, Index index, Out&
     out.send(from, missing);
 }
 
-/// Appends the new entries. Local entries that the sender's log lacks were never committed, so they
-/// are discarded. Returns false if such entries are in this node's snapshot, which cannot be rolled
-/// back.
+/// Appends the shipped entries that are new. Discards the local entries that the sender's log
+/// lacks, because they were never committed. Returns false if this node's snapshot already includes
+/// such entries, because a snapshot cannot be rolled back.
 bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
     const auto keeps = m_snapshot ? m_snapshot->last : 0;
@@ -174,17 +176,19 @@ bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, 
     return true;
 }
 
-/// Returns the index of the first surplus entry, which is an entry that the sender's log never had,
-/// or lastIndex() + 1 if there is none. Later messages of the same view may have overtaken `ship`.
+/// Returns the index of the first local entry that the sender's log never had (a surplus entry), or
+/// lastIndex() + 1 if there is none. The end of the log that `ship` reports may be outdated,
+/// because later messages of the same view may have overtaken `ship`.
 ///
-/// A primary's log gains no entry of an older view while its own view lasts. So an entry of an
-/// older view is surplus if it lies beyond the end of the primary's log in any message.
+/// Primary-backup: while its view lasts, a primary appends no entry of an older view. So an entry
+/// of an older view is surplus if it lies beyond the end of the primary's log in any message.
 ///
-/// A chain node's log does gain such entries, which its predecessor still had to pass on. An old
-/// message must not remove them from the successor, because clients may rely on that copy. But a
-/// member has no surplus, because its log is a prefix of its predecessor's log. A node outside the
-/// chain truncates its log to such a prefix once in each view, before it first responds. It records
-/// this on disk by adding itself to the nodes that are being admitted.
+/// Chain: a node does append entries of older views, which its predecessor still had to forward. An
+/// outdated message must not remove them from the successor, because clients may rely on that copy.
+/// A chain member never has surplus entries, because its log is a prefix of its predecessor's log.
+/// A node outside the chain truncates its log to such a prefix once in each view, before its first
+/// response. It records the truncation on disk by adding itself to the nodes that are being
+/// admitted.
 Index Backup::firstSurplusIndex(const Ship& ship, Index end) const
 {
     const auto none = lastIndex() + 1;
@@ -226,8 +230,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     }
     if (!needsSnapshot(piece.last, piece.starts)) {
         out.applies("skipsPiece");
-        // This log agrees with the snapshot, but may diverge after it. Tell the sender, which would
-        // otherwise keep offering the same snapshot.
+        // This node does not need the snapshot, although its log may diverge after the snapshot's
+        // end. Request the entries after the snapshot, or the sender would keep offering the same
+        // snapshot.
         if (piece.offset == 0 && m_partsAt == 0) {
             out.refusesBecause("it has all that the snapshot covers");
             requestEntries(moment, from, piece.last + 1, out);
@@ -238,7 +243,7 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     }
     const bool same = m_receiving && m_receiving->last == piece.last;
     if (same && m_receiving->starts != piece.starts) {
-        m_receiving.reset(); // the transfer began in an older view, from a different log
+        m_receiving.reset(); // The partial snapshot came from another log, in an older view.
     }
     if (piece.offset == 0 && (!m_receiving || !same)) {
         m_receiving = PartialSnapshot{piece.last, piece.starts, {}};
@@ -248,7 +253,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     if (!fits) {
         out.applies("skipsPiece");
         out.ignoresBecause("it waits for another piece");
-        return; // a duplicate, or part of another snapshot: the next heartbeat asks again
+        // The piece is a duplicate, or belongs to another snapshot. This node repeats its request
+        // after the next heartbeat.
+        return;
     }
     m_receiving->data += piece.data;
     if (!piece.done) {
@@ -260,9 +267,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     requestEntries(moment, from, lastIndex() + 1, out);
 }
 
-/// Returns true if this node should install the sender's snapshot. If this node's own snapshot has
-/// diverged from the sender's log, it needs any snapshot that includes everything that it has
-/// acknowledged in this view.
+/// Returns true if this node should install the sender's snapshot, which ends at index `last`. If
+/// this node's own snapshot has diverged from the sender's log, it accepts any snapshot that
+/// includes all entries that it has acknowledged in this view.
 bool Backup::needsSnapshot(Index last, const ViewStarts& starts) const
 {
     if (m_partsAt != 0) {

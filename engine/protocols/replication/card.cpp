@@ -217,7 +217,8 @@ std::uint32_t acknowledgedCopies(const Parameters& parameters)
     return isSemiSync(parameters) ? std::min(parameters.k + 1, parameters.nodes) : 1;
 }
 
-/// Returns how many nodes store a write before it is acknowledged, whatever has failed.
+/// Returns the minimum number of nodes that store an acknowledged write, even when nodes have
+/// failed.
 std::uint32_t minAcknowledgedCopies(const Parameters& parameters)
 {
     const bool isFixed =

@@ -17,7 +17,8 @@ void describeNodes(node::Pictures& pictures)
         {"", "hints.size=1", "keeps a hint"},
         {"", "hints", "keeps {hints.size} hints"},
     };
-    // A chain needs no entry here: its lines follow from the order of its members.
+    // Only primary-backup needs a rule for the lines between nodes. A chain's lines follow from the
+    // order of its members.
     pictures.lines = {{"role=primary", "role=backup|joining", "strategy=primaryBackup"}};
     pictures.fields.insert(pictures.fields.end(),
                            {{"newRun.far.suspectAfter", "", "1s"},

@@ -20,9 +20,9 @@ NodeSet Committer::requiredBackups() const
     return required;
 }
 
-/// Returns the nodes outside the view that commits wait for, so that these nodes get all committed
-/// writes and can be admitted. The monitor does not know of this wait, so the wait ends if the node
-/// stops responding.
+/// Returns the joining nodes that have almost caught up. Commits wait for these nodes, so that they
+/// get all committed writes and can be admitted. The monitor does not know of this wait and cannot
+/// end it, so a node that stops responding is left out of the result.
 NodeSet Committer::awaitedJoiners(const Moment& moment) const
 {
     NodeSet joiners;
@@ -45,7 +45,9 @@ Index Committer::safeIndex() const
     boost::container::small_vector<Index, 8> matches;
     for (const auto node : requiredBackups()) {
         if (!all && !isMember(node)) {
-            continue; // A joining node cannot take over yet, so it is not one of the k.
+            // A joining node cannot become the primary, so it does not count towards semiSync's k
+            // backups.
+            continue;
         }
         const auto follower = m_followers.find(node);
         matches.push_back(follower == m_followers.end() ? 0 : follower->second.match);

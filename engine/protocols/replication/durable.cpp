@@ -30,7 +30,9 @@ void perform(Durable& disk, const TakeView& write)
     disk.promised = std::max(disk.promised, write.view.epoch);
     disk.required.clear();
     if (write.view.epoch == 0) {
-        disk.issued.clear(); // A new writer counts from 1, so that contexts have no gap.
+        // Epoch 0 means that the node has a new writer name. Its counters restart at 1, so that the
+        // vector clocks have no gap for that name.
+        disk.issued.clear();
     }
 }
 

@@ -23,21 +23,22 @@ void FailoverLosses::observe(const Step& step, EventId event,
         }
         m_kept.push_back({write.request, write.executed, write.key});
     }
-    // A deposed primary can still acknowledge writes.
+    // A deposed primary can still acknowledge writes, so check whether the new primary has them.
     const auto* primary = step.machineOf(m_view.front());
     if (!answered.empty() && m_view.front() != step.node() && primary != nullptr) {
         loseWrites(*primary, event);
     }
-    // A failover loses the newest writes. Keeping older writes would only add keys to the report of
-    // a loss.
+    // Track only the newest writes, because a failover loses the end of the log. Tracking older
+    // writes would only add keys to the report of a loss.
     constexpr std::size_t maxKept = 1024;
     while (m_kept.size() > maxKept) {
         m_kept.pop_front();
     }
 }
 
-/// Stops counting writes as lost if the new primary has them. A backup that was not promoted
-/// earlier may take over before it has discarded its writes.
+/// Removes from the lost writes those that the new primary has. For example, a failover passes over
+/// a backup that has a write. A second failover then promotes that backup before it has discarded
+/// the write.
 void FailoverLosses::reviveWrites(const Replication& primary)
 {
     for (auto each = m_lost.begin(); each != m_lost.end();) {

@@ -10,8 +10,9 @@ kv::FeedLimits batchingLimits(const Parameters& parameters)
     return {kv::FeedLimits::usualWindow, 0, parameters.heartbeat, parameters.suspectAfter};
 }
 
-/// An asynchronous primary has already acknowledged its writes. Batches would hold them back, and
-/// let it run further ahead of its backups, so a failover would lose more.
+/// Returns true unless the primary is asynchronous. Such a primary acknowledges writes before it
+/// ships them. Batching would delay the shipping and increase the backups' lag, so a failover would
+/// lose more writes.
 bool allowsBatching(const Parameters& parameters)
 {
     return parameters.strategy == Strategy::Chain || parameters.acknowledge != Acknowledge::Async;
@@ -22,8 +23,9 @@ bool isCalmSince(Instant since, Instant now, const Parameters& parameters)
     return std::chrono::abs(now - since) > calmHeartbeats * parameters.heartbeat;
 }
 
-/// Records a response, and returns true if it ends a silence for which a member is removed. A chain
-/// admits a node as its tail, which must also keep its lease.
+/// Records a response from the follower. Returns true if the follower was silent for so long that a
+/// member would have been removed. In a chain the limit can be shorter, because a joining node
+/// becomes the tail and must renew its lease in time.
 bool hearFollower(FollowerFlow& flow, Instant now, const Parameters& parameters)
 {
     const auto renewalTime =
@@ -62,7 +64,8 @@ void endRoundTrip(FollowerFlow& flow, Instant now, const Parameters& parameters)
 
 Instant Batching::undelayedArrival(Instant now, Instant sentAt, Instant receivedAt)
 {
-    // An arrival before `sentAt` shows that a clock has drifted, or was set.
+    // Measure the return time again if the estimated arrival is in the future, or before `sentAt`.
+    // An estimate before `sentAt` shows that a clock has drifted, or was set.
     if (!quickestReturn || receivedAt + *quickestReturn > now
         || receivedAt + *quickestReturn < sentAt) {
         quickestReturn = now - receivedAt;
@@ -103,7 +106,8 @@ void FollowerFlow::confirm(Instant now, const Parameters& parameters, Index matc
         }
     } else if (const auto inFlight = next - 1 - match;
                isLate && inFlight > 1 && allowsBatching(parameters)) {
-        // The messages in flight fill the window until the follower has worked them off.
+        // Treat the window as full until the follower has acknowledged the messages that are
+        // already in flight.
         batching = Batching{.messages = {.quickest = quickest}, .fullAt = now};
         batching->messages.send(now, next, kv::Feed::leastWindow, /*isLast=*/true);
     }
@@ -112,7 +116,9 @@ void FollowerFlow::confirm(Instant now, const Parameters& parameters, Index matc
 void FollowerFlow::recordGap(Instant now, const Parameters& parameters)
 {
     if (hearFollower(*this, now, parameters)) {
-        timed.reset(); // The follower was down or cut off, which says nothing about its speed.
+        // Discard the round-trip measurement. The follower was down or unreachable, so the delay
+        // says nothing about its speed.
+        timed.reset();
     } else if (timed) {
         timed->isTimed = false;
     }

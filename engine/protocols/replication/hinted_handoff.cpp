@@ -38,8 +38,8 @@ void HintedHandoff::storeHint(const HintKey& hint, const Siblings& versions, Out
     }
 }
 
-/// Returns the hints to send to the owner now. Their number is limited, because the owner may be
-/// down for a long time.
+/// Returns the next batch of hints to send to their owner. The batch is limited, because many hints
+/// accumulate while the owner is down.
 std::pair<Hints::const_iterator, Hints::const_iterator> HintedHandoff::dueHints(NodeId owner) const
 {
     kv::Batch batch(parameters().window);
@@ -62,8 +62,8 @@ void HintedHandoff::deliverHints(const Moment& moment, Out& out)
     out.arm(Timer::Handoff, parameters().handoff);
 }
 
-/// Sends the due hints to the owner. Hints that fit into the min window are resent on every call; a
-/// larger backlog goes through the pacer.
+/// Sends the next batch of hints to their owner. A batch that fits into the smallest flow-control
+/// window is resent on every call. A larger backlog is left to the pacer.
 void HintedHandoff::offerTo(const Moment& moment, NodeId owner, Out& out)
 {
     const auto [first, end] = dueHints(owner);

@@ -33,7 +33,8 @@ std::optional<std::string> valueAfter(const Command& command)
 
 void Acknowledgements::recordPositions(const Step& step)
 {
-    constexpr std::ptrdiff_t remembered = 32; // requests for each client
+    // The number of requests that are kept for each client.
+    constexpr std::ptrdiff_t remembered = 32;
     step.forEachWritten<Append>([&](const Append& write) {
         for (std::size_t i = 0; i < write.entries.size(); ++i) {
             const auto& request = write.entries[i].request;
@@ -71,8 +72,9 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
     step.forEachSuccess([&](RequestId request, const Reply& reply) {
         const auto asked = m_asked.find(request);
         if (asked == m_asked.end()) {
-            // Tell reads from writes whose position was never observed: the store's client sessions
-            // know those writes, and also requests that arrive too late.
+            // A request without a known log position is a read, or a write whose log entry was not
+            // observed. The store's client sessions recognise such writes, and also requests that
+            // arrive too late, so isPast() excludes both.
             if (isAnswerToRead(reply) && !machine.store().isPast(request)) {
                 responses.reads.push_back(request);
             }

@@ -43,8 +43,8 @@ private:
         NodeId by{}; ///< the first node that had the entry
     };
 
-    /// Forgets the entries that a restarted node had not written to disk before its crash. No other
-    /// node has seen them, and their indices are reused.
+    /// Forgets the entries that the restarted node had created, but had not written to disk before
+    /// its crash. No other node has seen these entries, and new writes reuse their indices.
     void forgetUnwritten(const Step& step)
     {
         const auto* disk = step.diskOf(step.node());
@@ -183,7 +183,8 @@ private:
         if (primary == nullptr || disk == nullptr) {
             return std::nullopt;
         }
-        // The disk may still hold entries that an earlier step has discarded and reported.
+        // Check against all losses that the node has reported, because its disk may still hold
+        // entries that an earlier step has discarded.
         const auto& reported = step.machine().lost();
         const auto isReported = [&](const Token& place) {
             const auto range = reported.find(place.epoch);

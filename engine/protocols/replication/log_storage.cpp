@@ -67,8 +67,8 @@ void LogStorage::discardFrom(Index first, Out& out)
     out.write(Discard{first, std::move(lost)});
 }
 
-/// Returns the writes from `first` on that a primary may have acknowledged without waiting for all
-/// backups.
+/// Returns the writes from index `first` on whose removal counts as a loss: the primary may have
+/// acknowledged them without waiting for all backups.
 LostRanges LogStorage::lostWritesFrom(Index first) const
 {
     LostRanges lost;
@@ -143,11 +143,15 @@ void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
         addLost(m_lost, epoch, range);
     }
     if (received.last < m_applied) {
-        m_freshAsOf = {}; // For a while, this node may lack entries that it had before.
+        // The snapshot is older than the state that it replaces, so the node's copy no longer
+        // counts as fresh.
+        m_freshAsOf = {};
     }
     out.applies("installsSnapshot");
     m_snapshot = snapshot;
-    m_image.reset(); // The cached image may end at the same index, but with other writes.
+    // Drop the serialised copy of the old snapshot. It may end at the same index as the new
+    // snapshot, but contain other writes.
+    m_image.reset();
     m_store = snapshot->store;
     m_starts = snapshot->starts;
     m_applied = m_commit = snapshot->last;
@@ -155,7 +159,8 @@ void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
     out.write(Rebuild{snapshot, std::move(lost)});
 }
 
-/// Reverts writes that were applied and are no longer in the log.
+/// Rolls the store back to `index`, by restoring the snapshot and replaying the log. This reverts
+/// applied writes that are no longer in the log.
 void LogStorage::rollBackTo(Index index)
 {
     m_store = m_snapshot ? m_snapshot->store : kv::Store();

@@ -118,9 +118,9 @@ void Membership::heartbeat(const Moment& moment, Out& out)
     Committer(m_node).advanceCommit(moment, out);
     Primary(m_node).admitCaughtUpNodes(moment, out);
     Shipper(m_node).shipToAll(moment, out);
-    // A node that receives nothing cannot know its exact lag. The lag is at least the time since
-    // m_freshAsOf. That time stands still further down a chain, so the newest shipment counts
-    // there.
+    // A node that receives no entries cannot know its exact lag, but the lag is at least the time
+    // since m_freshAsOf. Further down a chain m_freshAsOf does not advance, so a chain node also
+    // uses the time of the newest Ship.
     const auto unheard =
         moment.now - (isChain() ? std::max(m_freshAsOf, m_feederEcho) : m_freshAsOf);
     if (front() == self()) {
@@ -146,8 +146,8 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
     }
     if (lease.at && isMember(self())) {
         out.applies("takesLease");
-        // The lease counts from this node's report. If it counted from now, a delayed response
-        // would let this node serve after the monitor has replaced it.
+        // The lease starts at the time when this node sent its report. If it started on receipt, a
+        // delayed response would let this node serve after the monitor has replaced it.
         const auto until = *lease.at + parameters().lease;
         if (!holdsLease(moment) && until > moment.now) {
             out.ends(subject::lease(self()));
@@ -162,7 +162,8 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
         out.applies("notesNoLease");
     }
     if (lease.at && isChain() && toleratesSlowNodes()) {
-        // A lease must last until the next report.
+        // A lease has arrived too late if it expires within one heartbeat, before the next report
+        // can renew it.
         const bool isLate = moment.now + parameters().heartbeat > *lease.at + parameters().lease;
         m_lateLeaseAt = isLate ? std::optional(moment.now) : std::nullopt;
     }
@@ -180,8 +181,8 @@ void Membership::installView(const Moment& moment, const View& view, Out& out)
     out.applies("takesView", m_epoch);
     out.write(TakeView{view});
     markViewTaken(out);
-    // An admission that was requested in an older view has been decided by this view, or never will
-    // be.
+    // Admissions that were requested in an older view are obsolete: the new view includes the node,
+    // or the monitor will ignore the request.
     m_admitting.clear();
     m_agreed = 0;
     m_partsAt = 0;
@@ -210,8 +211,9 @@ void Membership::onMessage(const Moment&, NodeId from, const Seal& seal, Out& ou
     }
     if (seal.epoch > m_promised) {
         m_promised = seal.epoch;
-        // If a crash lost the promise, this backup could acknowledge further writes of the old
-        // primary. The new primary is chosen without them, so they would be lost.
+        // The promise must be on disk. If a crash lost it, this backup could acknowledge further
+        // writes of the old primary. The monitor chooses the new primary without knowing of these
+        // writes, so they would be lost.
         out.write(Promise{seal.epoch});
         out.note("takes nothing more from views before {}", seal.epoch);
     }
@@ -249,8 +251,8 @@ void Membership::markStart(Out& out) const
     }
 }
 
-/// Copies the monitor's reasons for the new view from the sender's marks, so that this node can
-/// pass them on.
+/// Copies the monitor's reasons for the new view from the sender's marks (the records that explain
+/// a run), so that this node can pass the reasons on with the view.
 void Membership::markViewTaken(Out& out) const
 {
     if (!out.isMarking()) {

@@ -10,7 +10,8 @@ namespace lightcone::protocols::replication {
 
 std::uint64_t MerkleTrees::leafOf(std::string_view key) const
 {
-    // The leaf is chosen by other bits of the hash than the range.
+    // Choose the leaf by the upper 32 bits of the hash, so that it is independent of the key's
+    // range.
     const auto bits = ringPositionOf(key) >> 32U;
     return (std::uint64_t{1} << m_depth) + (bits & ((std::uint64_t{1} << m_depth) - 1));
 }

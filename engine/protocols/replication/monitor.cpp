@@ -14,7 +14,8 @@ void Monitor::start(const Moment& moment, Out& out)
     m_freshAsOf = moment.now;
     out.applies("startsMonitor", m_epoch);
     for (const auto replica : allReplicas()) {
-        // The monitor may have granted a lease just before it crashed.
+        // The monitor may have granted a lease just before it crashed, so assume that each replica
+        // got a lease now.
         m_watch->leasedAt[replica] = moment.now;
         if (isMember(replica)) {
             out.ends(subject::lease(replica));
@@ -44,9 +45,10 @@ bool Monitor::hasFailed(const Moment& moment, NodeId node) const
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
 }
 
-/// Returns true if semiSync could not commit with the `remaining` members, and a silent backup has
-/// returned before, so that it may only be slow. Removing that backup would end no wait, and
-/// admitting it again takes round trips.
+/// Returns true if the monitor should keep a silent backup that semiSync needs, because the
+/// `remaining` members have fewer than k backups. This applies only to a backup that has rejoined
+/// before, and so may merely be slow. Removing that backup would not unblock any write, and
+/// admitting it again would take several round trips.
 bool Monitor::awaitsNeededBackup(const Moment& moment, std::size_t remaining) const
 {
     const auto mayBeSlow = [&](NodeId node) {
@@ -84,7 +86,8 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
         out.note("counts lost writes that may have been acknowledged: {}", lost);
     }
     const auto& sealing = m_watch->sealing;
-    // A member that is being replaced gets no lease, or it would serve beside its successor.
+    // A member that is being replaced gets no lease, or it could serve at the same time as its
+    // replacement.
     const bool leased = isMember(from) && (!sealing || sealing->asked.contains(from));
     if (leased) {
         out.applies("grantsLease", m_epoch);
@@ -92,8 +95,9 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
     } else {
         out.applies("withholdsLease", m_epoch);
     }
-    // A node that is not in the message's view takes no lease. The echo tells a former tail whether
-    // its leases would still arrive too late.
+    // Also echo the report's timestamp to a node that was removed for not hearing the monitor. This
+    // grants no lease, because the node is not in the view. The node uses the echo to measure
+    // whether leases would still arrive too late.
     const bool echoes = !isMember(from) && m_barredUntil.contains(from) && toleratesSlowNodes();
     out.send(from, Lease{view(), leased || echoes ? std::optional(alive.at) : std::nullopt});
     trackAvailability(moment, from, alive, out);
@@ -110,7 +114,8 @@ void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& 
     } else if (from == front() || (isChain() && from == back())) {
         watch.reports[from].servedAt.reset();
     }
-    // The service was available until the oldest of the required nodes' latest reports.
+    // The service needs the primary, or both the head and the tail. Take each such node's latest
+    // report that it serves; the service was available until the earliest of these reports.
     std::optional<Instant> until;
     for (const auto node : {front(), isChain() ? back() : front()}) {
         const auto report = watch.reports.find(node);
@@ -128,12 +133,13 @@ void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& 
         watch.recovery = gap;
         out.note("the service is back in view {} after {}", m_epoch, toText(gap));
     } else if (m_freshAsOf > watch.upAt) {
-        countOutage(watch.upAt); // The gap was too short for an outage: take back the count.
+        // The gap turned out too short for an outage, so subtract the time that was counted for it.
+        countOutage(watch.upAt);
     }
     watch.upAt = *until;
 }
 
-/// Counts the current outage as lasting up to `until`, replacing its earlier count.
+/// Updates the total outage time, so that the current outage counts as lasting up to `until`.
 void Monitor::countOutage(Instant until)
 {
     m_watch->unavailable += until - std::max(m_watch->upAt, m_freshAsOf);
@@ -149,8 +155,8 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
         out.ignoresBecause("the view has changed, or is changing");
         return;
     }
-    // Create a new view even if the joining node has failed again, so that the sender stops waiting
-    // for it.
+    // Create a new view even if the joining node has failed again. The sender's commits wait for
+    // the joining node until the next view.
     auto next = View{nextEpoch(), m_members};
     const auto report = m_watch->reports.find(admit.node);
     if (report != m_watch->reports.end() && !isBarred(admit.node)
@@ -192,8 +198,8 @@ bool Monitor::isHandOver(NodeId from, const View& requested) const
         && std::ranges::all_of(requested.members, isOutside);
 }
 
-/// Adds the proposed successors to the view. The members that have lost data do not report, so a
-/// normal failover follows.
+/// Handles a member that has lost its data: adds the replicas that it proposes as successors to the
+/// view. Members that have lost data send no reports, so a normal failover then removes them.
 void Monitor::admitSuccessors(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(requested.members));
@@ -252,7 +258,9 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     }
     if (there.empty()) {
         out.applies("waitsForMember", m_epoch);
-        return; // Wait: whichever member returns first has all acknowledged writes.
+        // All members have failed. Keep the view, so that the first member that returns can
+        // continue. In a chain or with synchronous backups, it has all acknowledged writes.
+        return;
     }
     if (!isChain() && there.front() != front()) {
         out.note("has not heard n{} for too long: looks for another primary", front().value);
@@ -266,8 +274,9 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     if (awaitsNeededBackup(moment, there.size())) {
         return;
     }
-    // The remaining members may have failed a moment later. A view of only failed nodes would shut
-    // out replicas that have all data, so at least one member must still report.
+    // Change the view only if at least one remaining member still reports. The remaining members
+    // may also have failed, too recently to be detected. A view of only failed nodes would exclude
+    // replicas that have all data.
     const auto reports = [&](NodeId node) { return isReporting(moment, node); };
     if (!parameters().avoidsDeadViews || std::ranges::any_of(there, reports)) {
         markGone(moment, out);
@@ -309,8 +318,9 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Sealed& sealed,
     }
 }
 
-/// Repeats Seal to the backups that have not responded. With semiSync, one of them may have the
-/// only copy of an acknowledged write, so the monitor waits longer for those that still report.
+/// Resends Seal to the backups that have not responded, or ends the sealing at its deadline. With
+/// semiSync, such a backup may have the only copy of an acknowledged write. So the deadline is
+/// extended while one of these backups still sends reports.
 void Monitor::continueSealing(const Moment& moment, Out& out)
 {
     const auto& sealing = *m_watch->sealing;
@@ -385,8 +395,10 @@ void Monitor::handleStall(const Moment& moment, NodeId from, const View& request
         out.ignoresBecause("the view has changed, or is changing");
         return;
     }
-    m_idleSince.erase(from); // Only a node with a lease reports a stall.
-    // The outage began before the report, but not before the previous outage ended.
+    // The sender hears the monitor, because only a node with a lease reports a stall.
+    m_idleSince.erase(from);
+    // Backdate the start of the outage by stallTime(), which the sender waited before its report.
+    // The start cannot precede the end of the previous outage.
     if (m_freshAsOf <= watch.upAt) {
         watch.upAt = std::clamp(moment.now - stallTime(parameters()), m_freshAsOf, watch.upAt);
     }
@@ -412,8 +424,9 @@ void Monitor::handleStall(const Moment& moment, NodeId from, const View& request
     }
 }
 
-/// Returns true when the wait for the leaving members' leases is over. If another member has failed
-/// meanwhile, the leaving members stay, because removing the failed member may end the stall.
+/// Ends the wait for the leaving members' leases, and returns true, once these leases have expired.
+/// If another member has failed meanwhile, the wait ends early and the leaving members stay,
+/// because removing the failed member may end the stall.
 bool Monitor::finishRemoval(const Moment& moment, Out& out)
 {
     const auto staying = m_watch->sealing->asked;
@@ -434,15 +447,16 @@ bool Monitor::finishRemoval(const Moment& moment, Out& out)
     return true;
 }
 
-/// Tracks since when a primary, head or tail has not served. Call it before the report is recorded.
+/// Records when a primary, head or tail began to report that it does not serve. Call this function
+/// before `alive` replaces the node's previous report.
 void Monitor::trackIdleness(const Moment& moment, NodeId from, const Alive& alive)
 {
     if (!dropsDeaf() || !isMember(from)) {
         return;
     }
     const auto& before = m_watch->reports[from];
-    // Restart the wait while logs still grow: a new primary waits for backups that catch up, and a
-    // deaf primary passes on its last writes.
+    // Restart the wait while any member's log still grows. A new primary may be waiting for its
+    // backups to catch up, or a primary without a lease may be shipping its last writes.
     if (!isChain() && alive.last != before.last) {
         m_idleSince.clear();
     }
@@ -453,10 +467,10 @@ void Monitor::trackIdleness(const Moment& moment, NodeId from, const Alive& aliv
     }
 }
 
-/// Returns true if another member could serve in place of `member`. The successor must know this
-/// view; otherwise a monitor that nobody hears would remove one member after the other. With
-/// semiSync, the backups that had a write may have left the view, so the successor must also have
-/// the whole log.
+/// Returns true if another member could serve in place of `member`. That successor must know the
+/// current view. Otherwise, if all of the monitor's messages were lost, the monitor would remove
+/// one member after the other. With semiSync, the successor must also have the whole log of
+/// `member`, because the backups that stored a write may have left the view.
 bool Monitor::hasSuccessor(const Moment& moment, NodeId member) const
 {
     const auto& own = m_watch->reports.at(member);
@@ -468,9 +482,10 @@ bool Monitor::hasSuccessor(const Moment& moment, NodeId member) const
     });
 }
 
-/// Stops renewing the lease of a member that reports but does not serve. The monitor first waits
-/// until a member with a lease would have reported a stall. The member may hear the monitor again
-/// at any time, so it is removed like a failed node, only after its lease has ended.
+/// Stops renewing the lease of a member that sends reports but does not serve, presumably because
+/// the monitor's responses do not reach it. The monitor first waits as long as a member with a
+/// lease would need to report a stall. The member may receive a response at any time, so it is
+/// removed only after its lease has ended, like a failed node.
 void Monitor::dropDeafMember(const Moment& moment, Out& out)
 {
     const auto timeout = stallTime(parameters()) + parameters().suspectAfter;
@@ -497,9 +512,10 @@ void Monitor::dropDeafMember(const Moment& moment, Out& out)
     }
 }
 
-/// Returns true if a node that was removed for being deaf may not rejoin yet. This matters only in
-/// a chain, which admits a node as its tail; a backup needs no lease. Each refusal creates a new
-/// view, so the monitor refuses the node until the node can tell whether it is still deaf.
+/// Returns true if the node was removed for not hearing the monitor, and may not rejoin yet. Only a
+/// chain bars nodes, because a joining node becomes the tail and needs a lease, whereas a backup
+/// needs none. Each refused admission creates a new view. After viewsUntilDeaf views, the node can
+/// detect by itself whether it still does not hear the monitor.
 bool Monitor::isBarred(NodeId node) const
 {
     const auto barred = m_barredUntil.find(node);

@@ -39,8 +39,9 @@ std::uint64_t Pacer::estimateBytes(const std::string& key, const Siblings& versi
     return aroundValues + bytesOfKey(key, versions);
 }
 
-/// Returns the limits for a peer's feed. A feed keeps its queueing delay near its `heartbeat`
-/// limit. A write passes through the queue twice, and must still end before its timeout.
+/// Returns the flow-control limits for a peer. The feed keeps the queueing delay near the
+/// `heartbeat` limit, here an eighth of the operation timeout. A write passes through the queue
+/// twice, to read and to store, and must still finish before that timeout.
 kv::FeedLimits Pacer::limits() const
 {
     const auto timeout = parameters().giveUpAfter;
@@ -83,8 +84,9 @@ void Pacer::recordTimeout(NodeId peer, const Coordination& operation)
     }
 }
 
-/// Limits the number of messages to a peer that responds late after an operation has failed without
-/// it. Even a small message costs the peer a step.
+/// Detects a busy peer: an operation has timed out without the peer's response, and a response then
+/// arrives late. The number of messages to that peer is limited, not only their bytes, because even
+/// a small message costs the peer processing time.
 void Pacer::detectBusyPeer(const Moment& moment, NodeId from, std::uint64_t operation, Out& out)
 {
     if (const auto found = m_operations.find(operation); found != m_operations.end()) {
@@ -117,8 +119,9 @@ void Pacer::detectCongestion(const Moment& moment, NodeId from, std::uint64_t op
     }
 }
 
-/// Counts a message against the peer's window. A Fetch is counted with the size of the response
-/// that this node would give, which also bounds the traffic in the opposite direction.
+/// Counts a message against the peer's window. A Fetch counts with the expected size of its
+/// response, estimated from this node's own versions of the key. So the window also bounds the
+/// traffic from the peer.
 void Pacer::countSent(const Moment& moment, PacedPeer& peer, const Message& message) const
 {
     auto bytes = estimateBytes({}, {});
@@ -170,8 +173,8 @@ void Pacer::offerHints(NodeId owner)
     }
 }
 
-/// A link keeps messages in order, so a response shows that all earlier messages have arrived or
-/// are lost.
+/// Frees the window space of the message that `message` responds to, and of all earlier messages. A
+/// link keeps messages in order, so the earlier messages have arrived or are lost.
 bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
     const auto* stored = std::get_if<Stored>(&message);
@@ -212,7 +215,8 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
     return true;
 }
 
-/// Takes one sample in each round trip, because a limit that doubles would overshoot.
+/// Adapts the limit on messages in flight to the peer's response time. Uses only one response in
+/// each round trip, because a limit that could double with every response would overshoot.
 void Pacer::adaptMessageLimit(const Moment& moment, NodeId from, const kv::Unanswered& answered)
 {
     auto& peer = m_paced.at(from);
@@ -224,17 +228,18 @@ void Pacer::adaptMessageLimit(const Moment& moment, NodeId from, const kv::Unans
     }
 }
 
-/// Returns true if the time since the peer's previous response is so short that a min window of
-/// small messages would cause no queue. A delay then has another cause, such as a slow disk that
-/// syncs many writes at once.
+/// Returns true if the peer's responses follow each other so quickly that the smallest window,
+/// filled with small messages, would cause no queue. A delay then has another cause than the number
+/// of messages, such as a slow disk that syncs many writes at once.
 bool Pacer::areMessagesCheap(const Moment& moment, const PacedPeer& peer) const
 {
     const auto messages = static_cast<std::int64_t>(kv::Feed::leastWindow / estimateBytes({}, {}));
     return peer.feed.heardAt && moment.now - *peer.feed.heardAt < limits().heartbeat / messages;
 }
 
-/// Spends a busy peer's steps on operations that can still finish. Drops the reads that have waited
-/// for too long, and moves the writes whose read is done to the end, where sending begins.
+/// Reorders the deferred messages, so that a busy peer works on operations that can still finish in
+/// time. Drops the read requests that have waited too long. Moves the writes that have completed
+/// their read phase to the end of the queue, from which sendNext() takes messages first.
 void Pacer::prioritizeAsks(const Moment& moment, PacedPeer& peer) const
 {
     const auto maxWait = limits().heartbeat;
@@ -264,8 +269,9 @@ void Pacer::flush(const Moment& moment, NodeId to, Out& out)
     }
 }
 
-/// Sends one deferred message, and returns false if there is none. Client operations come first,
-/// newest first: in a long queue, the oldest would time out before its response arrives.
+/// Sends one deferred message, and returns false if there is none. Client operations come before
+/// hints and Merkle leaves. The newest operation comes first, because in a long queue the oldest
+/// would time out before its response arrives.
 bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
 {
     while (!peer.asks.empty()) {
@@ -299,8 +305,9 @@ bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
     return true;
 }
 
-/// Sends a small probe instead of repeating a large message. The probe's response substitutes for
-/// the response to the last message, which is overdue or does not exist.
+/// Sends a small probe if the response to the last message is overdue, or if that type of message
+/// gets no response. The probe's response frees the window instead, so a large message need not be
+/// repeated.
 void Pacer::sendProbe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out) const
 {
     if (peer.tags.empty()) {
@@ -341,9 +348,9 @@ bool Pacer::hasWork(NodeId to, const PacedPeer& peer) const
                        [&](const auto& each) { return isStillNeeded(each); });
 }
 
-/// Pacing ends when the window has not been full for a long time, or when the peer responds to no
-/// probe. A node of release 0.5 that fills a new disk ignores probes, and still needs its Merkle
-/// leaves.
+/// Ends the pacing of each peer whose window has not been full for a long time, or that responds to
+/// no probe, and flushes the other peers. The second case covers a node of release 0.5 that is
+/// filling a new disk: it ignores probes, but still needs its Merkle leaves.
 void Pacer::reviewPacing(const Moment& moment, Out& out)
 {
     constexpr std::uint32_t maxProbes = 32;

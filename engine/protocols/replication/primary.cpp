@@ -28,9 +28,9 @@ void Primary::handleWrite(const Moment& moment, RequestId id, Command command, O
     }
 }
 
-/// Returns true if the uncommitted entries exceed the min window. A client whose write has timed
-/// out sends its next write. If each such write joined a long backlog, the backlog would grow
-/// without bound.
+/// Returns true if the uncommitted entries exceed the smallest flow-control window. A client whose
+/// write has timed out sends its next write. If the primary appended all these writes to a long
+/// backlog, the backlog would grow without bound.
 bool Primary::hasBacklog() const
 {
     return node::recoversFromOverload(parameters().release)
@@ -68,8 +68,9 @@ void Primary::appendWrite(const Moment& moment, RequestId id, Command command, O
     WaitMarks(m_node).markWait(moment, id, lastIndex(), out);
 }
 
-/// This log has every write that the previous primary may have acknowledged. Those writes must be
-/// committed before this node serves reads.
+/// Takes over as the primary, head or tail. This node's log has every write that the previous
+/// holder of the role may have acknowledged. These writes must be committed before this node serves
+/// reads.
 void Primary::takeOver(const Moment&, Out& out)
 {
     m_readyAt = lastIndex();
@@ -93,9 +94,9 @@ void Primary::forgetPendingWrites(Out& out)
     m_writes.clear();
 }
 
-/// This node first makes its commits wait for the joining node, and only then asks the monitor to
-/// admit that node. The order matters: the monitor may make the joining node the next primary or
-/// tail before this node learns of the decision.
+/// Asks the monitor to admit the joining nodes that have caught up. Before it asks, this node makes
+/// its commits wait for the joining node. The order matters: the monitor may make the joining node
+/// the next primary or tail before this node learns of the decision.
 void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
 {
     const bool admits = isChain() ? back() == self() : front() == self();
@@ -110,8 +111,9 @@ void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
         const auto needed = async
             ? lastIndex() - std::min<Index>(lastIndex(), parameters().maxBatch)
             : std::max(m_commit, m_readyAt);
-        // If members may lag, a new member may lag too. Otherwise, commits wait until the joining
-        // node has all committed writes.
+        // If commits do not wait for every member, a node that has almost caught up is close
+        // enough. Otherwise the node must have all committed writes, and commits wait until it has
+        // them.
         const bool isClose = follower.match >= needed
             || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
         // A primary with too few backups can commit nothing until it has admitted more backups.

@@ -64,14 +64,15 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
         return;
     }
     caller.sequence = operation.request.sequence;
-    // A retry sends its first version again, whatever it reads. Under overload it skips the read,
-    // so that the write has the whole timeout.
+    // A retried write resends the version of its first attempt, so it does not need the read phase.
+    // Under overload, skip that phase, which leaves the whole timeout for the write phase.
     const bool resumesWrite =
         caller.written.request == operation.request && !m_paced.empty() && toleratesSlowNodes();
     forgetCallers();
     const auto number = std::max<std::uint64_t>(moment.dice.next(), 1);
     operation.begunAt = moment.now;
-    // A timestamp must be later than all acknowledged writes, so the coordinator reads first.
+    // With last-writer-wins, a write's timestamp must be later than those of all acknowledged
+    // writes, so the coordinator reads the key first.
     operation.looksFirst |= parameters().versions == Versioning::LastWriterWins;
     operation.looksFirst &= !operation.isRead && !hasBug(Mistake::TrustsClocks);
     auto& held = m_operations[number] = std::move(operation);
@@ -112,8 +113,9 @@ void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
     }
 }
 
-/// Without fallback nodes, the timer only names the silent replicas. Under overload, its steps
-/// would cost more than the operation itself.
+/// Arms the timer after which the replicas that have not responded become suspects. Without a
+/// sloppy quorum, the timer only serves to report these replicas. It is then skipped under
+/// overload, where handling it would cost more than the operation itself.
 void QuorumCoordinator::armHintTimer(std::uint64_t number, Out& out) const
 {
     if (parameters().sloppy || m_paced.empty() || !toleratesSlowNodes()) {
@@ -126,7 +128,7 @@ void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordina
 {
     operation.asked.insert(node);
     if (node == self()) {
-        return; // no message is needed: see executeLocally()
+        return; // The coordinator sends itself no message: see executeLocally().
     }
     if (Pacer(m_node).hasWindowSpace(node)) {
         sendToReplica(moment, number, operation, node, owner, out);
@@ -300,9 +302,9 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
     }
 }
 
-/// Runs when all nodes have responded to a read, or the read has timed out. Counts the read as
-/// stale if the client missed a newer version, and sends the missing versions to the replicas that
-/// lacked them.
+/// Performs read repair, once all nodes have responded to a read or the read has timed out. Counts
+/// the read as stale if the client missed a newer version, and sends each replica the versions that
+/// it lacked.
 void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& operation, Out& out)
 {
     const auto versioning = parameters().versions;
@@ -339,9 +341,9 @@ void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& ope
     }
 }
 
-/// Starts the write phase. A duplicate request gets no second version, because that version would
-/// replace later writes of other clients. Its first version is sent again instead, which has no
-/// effect on replicas that have replaced it.
+/// Starts the write phase. A duplicate request does not create a second version, because that
+/// version would replace later writes of other clients. The version of the first attempt is sent
+/// again instead, and replicas that have a newer version ignore it.
 void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
                                      Coordination& operation, Out& out)
 {
@@ -363,20 +365,22 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
     operation.phase = Phase::Writing;
     operation.versions = {std::move(version)};
     operation.found.clear();
-    const auto request = operation.request; // with one replica, beginPhase() ends the operation
+    // Copy the request's id, because with a single replica beginPhase() erases the operation.
+    const auto request = operation.request;
     beginPhase(moment, number, operation, out);
     out.applies("writesVersion");
     out.infers({"effect", node::Subject(request).number}, "spread");
 }
 
-/// Creates the version for a write. Its timestamp is the start of the operation, or just after the
-/// newest version that was found. Writes that other clients have begun since then are later.
+/// Creates the version for a write. Its timestamp is the operation's start time, or just after the
+/// newest version that the read phase found, whichever is later. Using the start time lets writes
+/// that other clients have begun since then count as newer.
 Version QuorumCoordinator::newVersion(const Coordination& operation, Out& out)
 {
     const bool byTime = parameters().versions == Versioning::LastWriterWins;
     Version version;
-    // A node that has lost data but kept its writer name finds some of its used numbers in the
-    // versions.
+    // Skip the counter values that appear in known versions. A node that has lost data but kept its
+    // writer name could otherwise use one of them again.
     auto known = contextOf(operation.versions);
     known.add(operation.context);
     if (const auto own = m_versions.find(operation.key); own != m_versions.end()) {
@@ -402,7 +406,8 @@ Version QuorumCoordinator::newVersion(const Coordination& operation, Out& out)
     return version;
 }
 
-/// Remembers which clients wrote these versions, and when.
+/// Records each client's newest write among these versions, so that duplicate and late requests can
+/// be detected.
 void QuorumCoordinator::recordWriters(const Siblings& versions)
 {
     for (const auto& version : versions) {
@@ -506,9 +511,9 @@ void QuorumCoordinator::markQuorum(std::uint64_t number, const Coordination& ope
     }
 }
 
-/// Marks why the operation uses fallback nodes. One replica that is overdue, now or in an earlier
-/// operation, is reason enough. The other replicas then become suspects too, before they can
-/// respond.
+/// Marks why the operation uses fallback nodes: one replica's response is overdue, in this
+/// operation or in an earlier one. The replicas that have not had time to respond then become
+/// suspects too, so they are marked with the same reason.
 void QuorumCoordinator::markOverdue(const Moment& moment, std::uint64_t number,
                                     const Coordination& operation, Out& out) const
 {

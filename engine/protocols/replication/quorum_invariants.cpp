@@ -36,8 +36,8 @@ public:
                 return;
             }
             if (found->written) {
-                // This may be the client's second attempt, which returns the version of the first
-                // attempt.
+                // The response may belong to a retry, which returns the version of the first
+                // attempt. So the write's start time is that of the first attempt.
                 const auto& [sequence, at] = m_firsts[request.client];
                 m_unsentAcks.push_back(
                     {begun->second.key,
@@ -139,8 +139,8 @@ private:
         return std::nullopt;
     }
 
-    /// Returns true if the version that the read found is `write`, or at least as new: its own
-    /// write did not complete before `write` began.
+    /// Returns true if the read found `write`, or a version that may be newer. A version may be
+    /// newer unless its write completed before `write` began.
     [[nodiscard]] bool isAsNew(const std::string& key, const Write& write, const Found& found) const
     {
         if (found.context.contains(write.dot) && found.context == clockOf(write.dot)) {
@@ -164,15 +164,17 @@ private:
 
     std::uint64_t m_now = 0;
     PerPlace<OpenOperations> m_coordinators;
-    std::map<NodeId, std::pair<std::uint32_t, std::uint64_t>> m_firsts; ///< when a client's newest
-                                                                        ///< operation began
-    std::vector<std::pair<std::string, Write>> m_unsentAcks; ///< acknowledged, but the reply may
-                                                             ///< not have left
+    /// For each client, its newest request's sequence number and the step in which that request
+    /// began.
+    std::map<NodeId, std::pair<std::uint32_t, std::uint64_t>> m_firsts;
+    /// Acknowledged writes, with their keys, whose replies may not have left the node yet.
+    std::vector<std::pair<std::string, Write>> m_unsentAcks;
     std::map<std::string, std::vector<Write>> m_writes;
 };
 
-/// Checks that a replica removes a version only for a version that replaces it. A replica also
-/// drops a new version whose dot it already knows, so no dot may be issued twice.
+/// Checks that a replica removes a version only when it stores a version that replaces it. Also
+/// checks that no dot is issued twice, because a replica drops a new version whose dot it already
+/// knows.
 class NothingIsDropped
 {
 public:
@@ -215,8 +217,8 @@ private:
             return std::nullopt;
         }
         const auto& fresh = store.versions.front();
-        // Unless a disk was lost, an old context contains the new dot only if a client has made the
-        // context up.
+        // An old version's context that contains the new dot is a violation only after this node
+        // has lost a disk. Otherwise a client must have invented that context.
         const auto hides = [&](const Version& old) {
             return old.dot == fresh.dot
                 ? old.request != fresh.request
@@ -231,7 +233,8 @@ private:
     }
 
     PerPlace<Versions> m_known;
-    PerPlace<std::uint32_t> m_replacements; ///< counts the boots on a disk that had not caught up
+    /// For each node, how often it has booted on a replaced disk that had not caught up.
+    PerPlace<std::uint32_t> m_replacements;
 };
 
 /// Checks that a hint is removed only when its owner has the versions on disk.

@@ -8,10 +8,11 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// Checks that each read sees all writes that were acknowledged before it began. All writes go
-/// through one log, so this makes the store linearizable. Each key is checked separately, which is
-/// enough (Herlihy and Wing 1990, theorem 1): a chain node may serve an up-to-date key although it
-/// lacks writes of other keys. A read does not have to see a write that left the key unchanged.
+/// Checks that each read sees all writes that were acknowledged before the read began. All writes
+/// go through one log, so this makes the store linearizable. It is enough to check each key
+/// separately (Herlihy and Wing 1990, theorem 1). For example, a chain node may serve an up-to-date
+/// key while it lacks writes of other keys. A read does not have to see a write that left the key
+/// unchanged.
 class FreshReads
 {
 public:
@@ -184,7 +185,8 @@ public:
             const auto* primary = step.machineOf(view.front());
             for (const auto& write : m_writes) {
                 const auto age = static_cast<double>(Duration(step.at() - write.at).count());
-                // A deposed primary's reply can leave after the new primary has taken over.
+                // Skip a write that a failover has lost. A deposed primary can acknowledge a write
+                // after the new primary has taken over, so the removal above may have missed it.
                 const bool lost = write.position.epoch < view.epoch && primary != nullptr
                     && !primary->containsToken(write.position);
                 if (write.position.index > machine.appliedIndex() && age > bound && !lost

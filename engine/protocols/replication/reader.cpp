@@ -14,7 +14,8 @@ void Session::hear(const Request& request, const Reply& reply)
         return;
     }
     if (sight->sessionLost) {
-        *this = {}; // Start a new session: the writes that it had seen are lost for good.
+        // Start a new session, because a failover has lost writes that the old session had seen.
+        *this = {};
     }
     const bool isRead =
         std::holds_alternative<kv::Get>(request) || std::holds_alternative<GetAfter>(request);
@@ -83,9 +84,10 @@ void Reader::replyToRead(const Moment& moment, RequestId id, const std::string& 
     out.reply(id, std::move(sight));
 }
 
-/// Serves a read at a backup, or redirects it to the primary. The backup knows the max age of its
-/// copy: the primary echoes the newest time that the backup has reported, together with the commit
-/// index of that moment. So the bound does not depend on synchronised clocks.
+/// Serves a read at a backup, or redirects it to the primary. The backup can bound the age of its
+/// copy without synchronised clocks. The primary echoes the backup's newest timestamp together with
+/// the current commit index. Once the backup has applied that index, its copy is up to date as of
+/// the timestamp.
 void Reader::readAtBackup(const Moment& moment, RequestId id, const std::string& key,
                           const GetAfter* session, Out& out)
 {
@@ -194,8 +196,8 @@ void Reader::onMessage(const Moment& moment, NodeId, const TailSays& says, Out& 
     }
 }
 
-/// Counts the past reads of this node that missed `entry`, although the write had been accepted
-/// before them.
+/// Counts the earlier reads at this node that were stale: they missed `entry`, although the primary
+/// had accepted that write before the read.
 void Reader::countStaleReads(Index index, const Entry& entry, Out& out)
 {
     const auto& key = keyOf(entry.command);

@@ -40,8 +40,9 @@ const View* viewIn(const Message& message)
         message);
 }
 
-/// Returns the disk writes that give the node a new writer name. Dots from an earlier disk can be
-/// anywhere, even in a client's context, so the node cannot find out which numbers it has used.
+/// Returns the disk writes that give the node a new writer name for its dots. The node cannot find
+/// out which counter values it used under the old name, because dots from its earlier disk can be
+/// anywhere, even in a client's context.
 std::vector<node::PayloadPtr> renaming(const Replication& machine, std::uint64_t disk)
 {
     const auto writer = writerOf(machine.self(), disk);
@@ -51,19 +52,20 @@ std::vector<node::PayloadPtr> renaming(const Replication& machine, std::uint64_t
     return {node::makePayloadOf<Write>(TakeView{View{0, {writer}}})};
 }
 
-/// Derives a disk number from a time. A simulation uses whole seconds, which gives short writer
-/// names. On a real node, the nanoseconds are as good as a random number, even if the clock was set
-/// back.
+/// Derives a disk number, which determines the writer name, from a time. Simulations use whole
+/// seconds, which give short writer names. On a real node the nanoseconds act as a random number,
+/// so names differ even if the clock was set back.
 std::uint64_t diskNumberAt(Duration declared)
 {
     constexpr std::chrono::seconds second(1);
     return static_cast<std::uint64_t>(declared / second % 1'000'000 + (declared % second).count());
 }
 
-/// Returns true if twice giveUpAfter has passed since the boot, measured by the comparisons that
-/// the node has started. A coordinator that does not learn of the new disk, such as one of release
-/// 0.5, counts the old disk's acknowledgement until the write times out. The write may reach the
-/// other replicas only then, and their hashes get the same time again to arrive.
+/// Returns true if twice giveUpAfter has passed since the boot, so that writes which counted the
+/// old disk are over. The time is measured by the number of Merkle comparisons that the node has
+/// started. A coordinator that does not learn of the new disk, such as one of release 0.5, counts
+/// the old disk's acknowledgement until the write times out. The write may reach the other replicas
+/// only at that moment. The second giveUpAfter allows for their hashes to reach this node.
 bool hasOutlastedOldWrites(const Replication& machine)
 {
     const auto& settings = machine.parameters();
@@ -72,8 +74,8 @@ bool hasOutlastedOldWrites(const Replication& machine)
         >= 2 * settings.giveUpAfter;
 }
 
-/// Returns an opening with which the node boots outside the view, and asks the monitor to admit
-/// `heirs`.
+/// Returns the disk writes with which this node boots outside the view, and asks the monitor to
+/// admit the members of `heirs` as its successors.
 node::Opening handingOver(const Replication& machine, const View& heirs)
 {
     const NodeId monitor(machine.parameters().nodes + 1);
@@ -123,8 +125,8 @@ public:
         return m_isDone || !relies;
     }
 
-    /// Holds back reports, entries and write acknowledgements until the node has caught up. The
-    /// monitor removes a node that does not report, and does not admit it.
+    /// Holds back reports, log entries and write acknowledgements until the node has caught up.
+    /// Without reports, the monitor removes the node from the view and does not readmit it.
     [[nodiscard]] bool sends(const node::Payload& payload) const override
     {
         const auto& message = node::payloadAs<Message>(payload);
@@ -167,8 +169,8 @@ private:
         return machine.parameters().strategy == Strategy::Quorum;
     }
 
-    /// Rebuilds the monitor's view from the replicas. It waits for all replicas, because any one
-    /// may be the only node that knows the newest view, and that view's only member.
+    /// Rebuilds the monitor's view from the replicas. Waits for all replicas, because the newest
+    /// view may have a single member, and only that member may know the view.
     node::Opening openMonitor(const Replication& machine)
     {
         node::Opening opening;
@@ -196,8 +198,8 @@ private:
         return opening;
     }
 
-    /// A replica waits until the monitor has removed it from the view, and then joins like a node
-    /// that was down.
+    /// Decides how a replica that has lost data boots. The replica waits until the monitor has
+    /// removed it from the view, and then joins like a node that was down.
     node::Opening openReplica(const Replication& machine)
     {
         const NodeId monitor(machine.parameters().nodes + 1);
@@ -209,7 +211,9 @@ private:
             const auto isWhole = [&](NodeId member) { return peers().isWhole(member); };
             if (m_arrival.restored && machine.parameters().avoidsDeadViews
                 && std::ranges::none_of(view.members, isWhole)) {
-                return {view.members}; // This node's copy may be the latest; then it is readmitted.
+                // No member has all its data, so wait for the members. If this node's restored copy
+                // turns out to be the latest, the node is readmitted.
+                return {view.members};
             }
             node::Opening opening;
             if (view.epoch > machine.epoch() && !view.members.empty()) {
@@ -223,15 +227,16 @@ private:
         return openMember(machine, view);
     }
 
-    /// Handles a replica that is still in the view. The monitor removes no member while no member
-    /// reports.
+    /// Decides how a replica boots that has lost data and is still in the view. Waiting for its
+    /// removal is not always enough, because the monitor keeps the view while no member reports.
     node::Opening openMember(const Replication& machine, const View& view)
     {
         const auto& settings = machine.parameters();
         if (view.members.size() > 1) {
             m_sharedView = view;
         } else if (settings.avoidsDeadViews && isSemiSync(settings) && !settings.fallBack) {
-            return openAtLatestLog(machine, view); // Alone, it has acknowledged nothing.
+            // A semiSync primary without backups cannot have acknowledged any write in this view.
+            return openAtLatestLog(machine, view);
         } else if (settings.avoidsDeadViews && m_sharedView
                    && m_sharedView->epoch + 1 == view.epoch) {
             // The view shrank after the old disk was lost, so no node has served in this view.
@@ -254,9 +259,9 @@ private:
         return m_isDone ? node::Opening{} : openAtLatestLog(machine, view);
     }
 
-    /// Continues with the replica that has the latest log. No member has all its data, but a
-    /// replica outside the view may. An operator who restores a backup accepts the loss of writes
-    /// that no replica has.
+    /// Chooses the replica with the latest log to continue the service. No member has all its data,
+    /// but a replica outside the view may have it. Writes that no replica has are lost; an operator
+    /// accepts this by restoring a backup.
     node::Opening openAtLatestLog(const Replication& machine, const View& view)
     {
         node::Opening opening;
@@ -323,7 +328,8 @@ private:
         return {lacking.begin(), lacking.end()};
     }
 
-    /// Records that this node has everything that the peer had in this subtree of a Merkle tree.
+    /// Records that this node has copied all of the peer's versions in the Merkle subtree at
+    /// `place`. If the sibling subtree is copied too, their parent counts as copied.
     void markCopied(const Replication& machine, NodeId peer, std::uint32_t range,
                     std::uint64_t place)
     {
@@ -429,7 +435,9 @@ public:
         const bool grows =
             std::pair(value.size(), value) > std::pair(before.value.size(), before.value);
         if (now != nullptr && before.name == (grows ? "r" : "k")) {
-            return {}; // Safe: a read or a failover asks more replicas than before.
+            // The change is safe: with a larger r or a smaller k, a read or a failover consults
+            // more replicas than before.
+            return {};
         }
         return {Kind::Loses,
                 before.name == "versions"
@@ -456,8 +464,8 @@ public:
         if (settings.n < settings.nodes) {
             return fail("when n is less than nodes, no replica has all keys");
         }
-        // The node's data may be an older copy, and clients may still have contexts with later
-        // dots.
+        // Give the node a new writer name. Its data may be an older copy, and clients may still
+        // hold contexts with dots that the node issued after that copy was made.
         return renaming(machine, describe::hashOf(machine.versions()) + machine.writer().value);
     }
 
@@ -473,8 +481,9 @@ public:
         return whole + 1 >= std::max(settings.w, settings.n - settings.w + 1);
     }
 
-    /// Applies only if all members have a write before it is committed. In the other modes a
-    /// failover may lose a committed write, and the monitor counts the loss.
+    /// Returns the index of a committed entry that the Ship contradicts, or 0. Checks only a chain
+    /// and a synchronous primary, where all members have a write before it is committed. In the
+    /// other modes a failover may lose a committed write, and the monitor counts the loss.
     [[nodiscard]] std::uint64_t contradicted(const node::Node& node,
                                              const node::Payload& payload) const override
     {
@@ -489,7 +498,8 @@ public:
             || (!isChain && machine.parameters().acknowledge != Acknowledge::Sync)) {
             return 0;
         }
-        // A primary's log gains no entry of an older view; a chain node's log does.
+        // A primary whose log ends before a committed entry of an older view will never get that
+        // entry. A chain node may still get it from its predecessor.
         if (!isChain && ship->last < commit && machine.epochAt(commit) < ship->view.epoch) {
             return commit;
         }
@@ -558,7 +568,8 @@ public:
         return {node::Replica::Kind::Ordered, machine.appliedIndex(), &machine.store()};
     }
 
-    /// A failover can revert applied writes, unless commits wait for all members.
+    /// Returns the view of the entry at `index`, because a failover can replace applied writes.
+    /// Returns 0 if commits wait for all members, because all nodes then share one history.
     [[nodiscard]] std::uint64_t historyAt(const node::Node& node,
                                           std::uint64_t index) const override
     {

@@ -73,8 +73,8 @@ bool LogRole::isResponsive(const Moment& moment, const Follower& follower) const
     return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
 }
 
-/// Returns the measurements of a node that commits do not need, but would wait for after its
-/// admission. Otherwise returns nullptr.
+/// Returns the round-trip measurements of a joining node, if commits can proceed without the node
+/// now but would wait for it after its admission. Otherwise returns nullptr.
 const FollowerFlow* LogRole::flowOfOptionalJoiner(NodeId node) const
 {
     const auto flow = flows().find(node);
@@ -82,16 +82,17 @@ const FollowerFlow* LogRole::flowOfOptionalJoiner(NodeId node) const
                                                                             : nullptr;
 }
 
-/// Returns true if the next write would stall until the node is removed again.
+/// Returns true if the joining node is so slow that, after its admission, the next write would
+/// stall until the node is removed again.
 bool LogRole::wouldLeaveAgain(const Moment& moment, NodeId node) const
 {
     const auto* flow = flowOfOptionalJoiner(node);
     return flow != nullptr && flow->keepsStalling(moment.now, parameters());
 }
 
-/// Returns true if all committed writes that the follower lacks are in flight to it, and it
-/// acknowledges writes in time. While clients write, a distant follower cannot get any closer than
-/// that by itself.
+/// Returns true if the follower acknowledges writes in time, and all committed writes that it lacks
+/// are already in flight to it. While clients keep writing, a distant follower cannot catch up
+/// further unless commits wait for it.
 bool LogRole::isAlmostCaughtUp(const Moment& moment, NodeId node, const Follower& follower) const
 {
     if (const auto* flow = flowOfOptionalJoiner(node);
@@ -120,9 +121,9 @@ void LogRole::markUnserved(const Moment& moment, RequestId id, Out& out) const
     }
 }
 
-/// Marks a missing lease as the reason for a redirect: a member without a lease may name a node
-/// that should have been replaced. For a backup, this applies only if its primary no longer keeps
-/// it up to date.
+/// Marks this node's missing lease as the reason for a redirect, because a member without a lease
+/// may redirect to a node that should have been replaced. A backup marks this only if its primary
+/// has also stopped updating it.
 void LogRole::markRedirect(const Moment& moment, RequestId id, Out& out) const
 {
     if (out.isMarking() && isMember(self()) && !holdsLease(moment)

@@ -8,8 +8,9 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// Checks the nodes' responses, not the roles that they believe they have. Once a node has
-/// responded in a newer view, another node may respond only if its role in that view allows it.
+/// Checks that a deposed primary, head or tail no longer responds. Once any node has responded in a
+/// newer view, another node may respond only if its role in that view allows it. The check uses the
+/// nodes' responses, not the roles that they believe they have.
 class OneUnfencedPrimary
 {
 public:
@@ -56,9 +57,10 @@ public:
                                "which has removed it",
                                nameOf(step.node()), view.epoch, m_newest.epoch);
         }
-        // The head can respond in a longer chain before the old tail learns of that view. Newer
-        // writes must pass through the old tail, so its reads are fresh until the new tail takes
-        // over.
+        // After a node has joined as the new tail, the head can respond in the new view before the
+        // old tail learns of it. All new writes still pass through the old tail, so its reads are
+        // fresh until the new tail takes over. So compare with the newest view that has served a
+        // read.
         if (machine.parameters().reads != Reads::Any && m_newestRead.back() != step.node()) {
             return tooLate("read", m_newestRead, m_newestRead.back());
         }
@@ -101,7 +103,8 @@ public:
                                nameOf(step.node()), view.epoch, machine.lastIndex(), m_newest.epoch,
                                m_newest.index);
         }
-        // If only one node is observed, its step may be older than the acknowledgement.
+        // Skip this check if the observation covers only one node, because that node's step may
+        // have happened before the acknowledgement.
         auto verdict =
             all && !node::seesOnlyOneNode(observation) ? checkDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
@@ -167,7 +170,9 @@ private:
             const bool has = disk != nullptr
                 && (write.position.index < disk->logStart
                     || (entry != nullptr && entry->epoch == write.position.epoch));
-            have += has || step.isReplaced(node) ? 1 : 0; // A lost disk may have had the write.
+            // A member whose disk was replaced counts too, because its old disk may have had the
+            // write.
+            have += has || step.isReplaced(node) ? 1 : 0;
             lacking = has ? lacking : node;
         }
         auto needed = others;

@@ -20,7 +20,8 @@ void Shipper::beginShipping(const Moment& moment)
         follower.next = lastIndex() + 1;
         follower.resentAt = moment.now;
         if (batchingOf(node) != nullptr && former.contains(node)) {
-            // Skipping the entries that wait for a batch would cause a gap.
+            // Resume at the first entry that batching has held back. Skipping those entries would
+            // leave a gap in the follower's log.
             follower.next = std::min(follower.next, former.at(node).next);
         }
     }
@@ -39,15 +40,16 @@ void Shipper::beginShipping(const Moment& moment)
     }
 }
 
-/// Sends a heartbeat, which also carries the entries that wait for a batch. So batching delays a
-/// write by at most one heartbeat interval.
+/// Sends a heartbeat to each follower, together with the entries that batching has held back. So
+/// batching delays a write by at most one heartbeat interval.
 void Shipper::shipToAll(const Moment& moment, Out& out)
 {
     for (auto& [node, follower] : m_followers) {
         do {
             ship(moment, node, follower, out);
         } while (batchingOf(node) != nullptr && nextPortion(node, follower).count != 0);
-        // With batching, this is the only moment at which nothing is left to send.
+        // Close the feed of a follower that has caught up. With batching, all entries have been
+        // sent only right after a heartbeat, so updateFeed() would not close the feed.
         if (const auto* feed = m_feeds.find(node); feed != nullptr && !feed->snapshot
             && batchingOf(node) != nullptr && follower.next > lastIndex() && !m_congestedAt) {
             m_feeds.to.erase(node);
@@ -62,8 +64,8 @@ void Shipper::shipUpdatesToAll(const Moment& moment, Out& out)
     }
 }
 
-/// Ships new entries. Skips a follower that is busy or catching up and has a full window, so that
-/// it does not get an empty message for each write.
+/// Ships the new entries to the follower. Sends nothing if the follower is busy or catching up and
+/// its window is full. Otherwise the follower would get an empty message for each write.
 void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, Out& out)
 {
     if (batchingOf(to) != nullptr) {
@@ -80,8 +82,8 @@ void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, O
     }
 }
 
-/// Returns the entries from `follower.next` on that fit into the windows. Their bytes are counted
-/// only if the follower has a feed.
+/// Returns how many entries, from `follower.next` on, fit into the follower's flow-control windows.
+/// The result includes their size in bytes only if the follower has a feed.
 kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
 {
     follower.next = std::clamp<Index>(follower.next, m_logStart, lastIndex() + 1);
@@ -102,7 +104,9 @@ kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
         return {};
     }
     if (ahead == 0) {
-        feed->turnTo(std::nullopt); // The feed may wait for entries that this log no longer has.
+        // No entry is in flight, so reset the feed. It could otherwise wait for the acknowledgement
+        // of entries that this log no longer has.
+        feed->turnTo(std::nullopt);
     }
     return feed->portion(m_log, after + 1 - m_logStart, maximum, feedLimits());
 }
@@ -121,8 +125,9 @@ void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out
     message.last = lastIndex();
     message.commit = m_commit;
     message.at = moment.now;
-    // A node that has just restarted does not know which writes are committed. So its message must
-    // not tell the receiver that the receiver's copy is up to date.
+    // Echo the follower's timestamp only while this node serves, because the echo tells the
+    // follower that its copy is up to date. A node that has just restarted does not know which
+    // writes are committed.
     message.echo = isServing(moment) ? follower.echo : Instant{};
     out.send(to, std::move(message));
     follower.next = after + count + 1;
@@ -201,9 +206,10 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     }
 }
 
-/// Detects that this node's own traffic costs it the lease. If its links share one queue, its
-/// reports wait behind the log, and it loses its lease while followers still acknowledge. The node
-/// then paces all followers with feeds, until no window has been full for a long time.
+/// Detects that this node has lost its lease because of its own log traffic. If its links share one
+/// send queue, its reports to the monitor wait behind the log, so the lease expires while followers
+/// still acknowledge. The node then paces all followers with feeds, until no window has been full
+/// for a long time.
 void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Out& out)
 {
     if (m_congestedAt && follower.next <= lastIndex()) {
@@ -230,8 +236,9 @@ void Shipper::openFeeds()
     }
 }
 
-/// Updates the follower's feed after an acknowledgement. A follower gets a feed after a gap or a
-/// long silence, and keeps it until it acknowledges while nothing is left to send.
+/// Updates the follower's feed (its flow control) after an acknowledgement. A follower gets a feed
+/// after a gap or a long silence. The feed is closed when an acknowledgement arrives and no entry
+/// is left to send.
 void Shipper::updateFeed(const Moment& moment, NodeId from, const Follower& follower)
 {
     const bool wasAway =
@@ -250,7 +257,8 @@ void Shipper::updateFeed(const Moment& moment, NodeId from, const Follower& foll
         feed->turnTo(std::nullopt);
     }
     feed->hear(moment.now, feedLimits(), follower.match + 1);
-    // The wait for a slow disk is no queue on the link, and must not keep the window small.
+    // Exclude the follower's wait for its disk from the round-trip time. The feed would mistake
+    // that wait for a queue on the link, and keep the window small.
     auto* batching = batchingOf(from);
     const bool confirms =
         !feed->unanswered.empty() && feed->unanswered.front().end <= follower.match + 1;
@@ -274,13 +282,14 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
         m_flows[from].recordGap(moment.now, parameters());
     }
     if (missing.from == 1) {
-        // An operator may have replaced the follower's disk. Forgetting a match is always safe.
+        // The follower asks for the whole log, perhaps because an operator has replaced its disk.
+        // Resetting `match` is always safe.
         follower.match = 0;
     }
     auto index = std::min(missing.from, lastIndex() + 1);
     while (index > 1 && epochAt(index - 1) > missing.before) {
-        // This node's entry is of a later view than the follower's: go back to the first entry of
-        // that later view.
+        // The logs diverge: the entry before `index` is of a later view here than on the follower.
+        // Go back to the first entry of that later view.
         index = m_starts.find(epochAt(index - 1))->second;
     }
     const bool needsSnapshot = missing.from == 0 || index < m_logStart;
@@ -298,8 +307,8 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
 }
 
 /// Returns true if this Missing must be ignored; otherwise records the resend and returns false.
-/// Several Missing messages for the same gap may be in flight. Each response can cause another one,
-/// so only one of them gets a response.
+/// Several Missing messages for the same gap may be in flight, and each resend can cause another
+/// Missing. So only one Missing for a gap gets a response.
 bool Shipper::refusesResend(const Moment& moment, NodeId from, const Missing& missing, Index gap,
                             bool needsSnapshot)
 {
@@ -333,12 +342,13 @@ void Shipper::sendSnapshotPiece(const Moment& moment, NodeId to, const Missing& 
 {
     auto* feed = m_feeds.find(to);
     const bool isInUse = m_image && missing.offset > 0 && missing.snapshot == m_image->last;
-    // A follower whose snapshot has diverged from this log cannot roll back entries that it has
-    // acknowledged. It has acknowledged at most the entries that this node had when it took over.
+    // A follower whose snapshot has diverged from this log needs a snapshot that covers all entries
+    // that it has acknowledged. Those are at most the entries that this node had when it took over
+    // (m_readyAt).
     const bool isTooOld =
         missing.from == 0 && m_snapshot && m_snapshot->last < std::min(m_applied, m_readyAt);
-    // A follower that is already receiving pieces can use the current snapshot, and will need the
-    // entries after it.
+    // Take no new snapshot during a transfer. The follower can finish receiving the current
+    // snapshot, and will need the log entries after it, which a new snapshot would discard.
     if (!m_snapshot || (isTooOld && !(isInUse && feed != nullptr))) {
         LogStorage(m_node).takeSnapshot(out);
     }

@@ -9,7 +9,8 @@ NodeSet StallDetector::silentMembers(const Moment& moment) const
 {
     NodeSet silent;
     for (const auto& [node, follower] : m_followers) {
-        // A new tail serves no read until it has heard from its predecessor.
+        // A silent new tail is a stall even if no write waits, because the tail serves no read
+        // until it has heard from its predecessor.
         const bool isNewTail = isChain() && node == back() && !follower.heardAt;
         const bool isNeeded = isNewTail || (m_waitsFor.contains(node) && hasWaitedLong(moment));
         const auto silence = moment.now - follower.heardAt.value_or(follower.resentAt);
@@ -20,9 +21,9 @@ NodeSet StallDetector::silentMembers(const Moment& moment) const
     return silent;
 }
 
-/// Returns true if the oldest uncommitted write has waited longer than stallTime(). Its timestamp
-/// may come from another node's clock, so a time in the future also counts; it must not hide a
-/// stall.
+/// Returns true if the oldest uncommitted write has waited longer than stallTime(). A timestamp in
+/// the future also counts as a long wait. The timestamp may come from another node's clock, and
+/// clock skew must not hide a stall.
 bool StallDetector::hasWaitedLong(const Moment& moment) const
 {
     const auto* oldest = entryAt(m_commit + 1);
@@ -30,10 +31,10 @@ bool StallDetector::hasWaitedLong(const Moment& moment) const
         && (oldest->at > moment.now || moment.now - oldest->at > stallTime(parameters()));
 }
 
-/// Returns true if a primary that reaches too few backups may step down for one of them. The
-/// backups may still reach each other, and one of them must have every acknowledged write. A
-/// primary that has not served yet stays; otherwise the role would rotate for as long as one backup
-/// is cut off from all others.
+/// Returns true if a primary that reaches too few backups may step down, so that a backup takes
+/// over. This can help because the backups may still reach each other. One backup must have every
+/// acknowledged write. A primary that has not served yet does not step down; otherwise the role
+/// would rotate for as long as one backup is cut off from all other nodes.
 bool StallDetector::mayStepDown() const
 {
     const auto hasAll = [&](const auto& each) {
@@ -66,9 +67,9 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
     bool dropsSilent = !needsK;
     if (!isChain() && (reached == 0 || needsK) && mayStepDown()) {
         std::erase(requested.members, self());
-        // As the next primary, a silent backup would face the same cut. So it leaves too, if the
-        // other backups have every write that is acknowledged by now, or will be before the lease
-        // ends.
+        // Remove the silent backups too, because as the next primary they would face the same cut
+        // link. This is safe only if the other backups have every write that is acknowledged now,
+        // or will be acknowledged before the lease ends.
         dropsSilent = silent.size() < parameters().k
             && std::ranges::any_of(m_followers, [&](const auto& each) {
                           return isMember(each.first) && !silent.contains(each.first)

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::uint32_t namesPerDisk = 100; ///< exceeds the max number of nodes
 
-/// Compares for last writer wins: by timestamp, and then by dot.
+/// Returns true if `a` wins under last-writer-wins: compares the timestamps, and then the dots.
 bool isNewer(const Version& a, const Version& b)
 {
     return std::pair(a.at, a.dot) > std::pair(b.at, b.dot);

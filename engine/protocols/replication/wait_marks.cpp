@@ -11,7 +11,8 @@ bool WaitMarks::needsAnyBackups() const
     return isSemiSync(parameters()) && (!lacksBackups() || waitsForMembers());
 }
 
-/// Marks what keeps this node from committing the log up to `index`, or from responding.
+/// Marks what `waiter` is waiting for before this node can commit the log up to `index` and
+/// respond: the successor, a lease, the predecessor, or the followers.
 void WaitMarks::markWait(const Moment& moment, node::Subject waiter, Index index, Out& out) const
 {
     if (!out.isMarking()) {
@@ -71,7 +72,8 @@ void WaitMarks::markForwardedWrites(const Moment& moment, Index after, Out& out)
     if (!out.isMarking() || !predecessor()) {
         return;
     }
-    // After a restart the whole log seems uncommitted, but clients wait only for its end.
+    // Mark only the last `window` entries. After a restart the whole log seems uncommitted, but
+    // clients wait only for the newest writes.
     const auto old = lastIndex() - std::min<Index>(lastIndex(), parameters().window);
     for (auto index = std::max({after, m_commit, old}) + 1; index <= lastIndex(); ++index) {
         markWait(moment, subject::write(index), index, out);

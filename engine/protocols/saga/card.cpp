@@ -129,8 +129,8 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
-/// Returns a service's tier in the layout: behind the orchestrator, or in a choreography the order
-/// in which sagas reach the services.
+/// Returns a service's tier in the layout. With an orchestrator, all services are in the tier
+/// behind it. In a choreography, the tiers follow the order in which sagas reach the services.
 std::uint32_t tierOf(const Plan& plan, std::size_t service)
 {
     if (plan.isOrchestrated()) {

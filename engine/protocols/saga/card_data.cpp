@@ -16,7 +16,7 @@ node::BoardCard stepsBoard()
              {"undoWord", "undo"},
              {"pivotWord", "pivot"},
              {"locks", "semanticLock"},
-             // The state.
+             // Fields of a node's state.
              {"services", "member=service"},
              {"chains", "runs"},
              {"entries", "entries"},
@@ -25,7 +25,7 @@ node::BoardCard stepsBoard()
              {"warning", "lostUpdates"},
              {"warning", "dirtyReads"},
              {"warning", "fuzzyReads"},
-             // Parts of the state, of messages and of records.
+             // Fields and conditions within the state, the messages and the disk records.
              {"number", "saga"},
              {"type", "type"},
              {"step", "step"},
@@ -47,7 +47,7 @@ node::BoardCard stepsBoard()
              {"isUndoing", "state=undoing"},
              {"isUndone", "state=undone"},
              {"isParked", "state=parked"},
-             // Messages and records.
+             // Types of messages and disk records, and their fields.
              {"begin", "SagaBegins"},
              {"begun", "run"},
              {"attempt", "tryNumber"},

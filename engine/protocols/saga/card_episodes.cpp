@@ -38,7 +38,8 @@ void describeEpisodes(node::Pictures& pictures)
     pictures.failures = {{"Ended", "state=compensated", "undone", node::Voice::Routine},
                          {"Ended", "state=parked", "parked"}};
     pictures.episodes = {
-        // Perhaps only the acknowledgement is lost, so the saga need not be stuck.
+        // The title does not say that the saga was stuck, because only the acknowledgement may have
+        // been lost.
         {"undoWaits",
          "mode=choreographed",
          {{"wait", "undoHeard"},

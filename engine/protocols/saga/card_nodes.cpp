@@ -12,7 +12,8 @@ void describeNodes(node::Pictures& pictures)
                             {"timer.answer", "", "answer"},
                             {"timer.backOff", "", "backOff"},
                             {"timer.retry", "", "retry"}});
-    // Traffic would use up the default stocks within seconds.
+    // A new run gets a larger stock of seats and rooms, because client traffic would use up the
+    // default stock within seconds.
     pictures.fields.push_back({"newRun.script", "", defaultScript(1'000'000)});
     pictures.facts = {
         {"", "alarm", "needs operator", Voice::Refusal},
@@ -21,7 +22,8 @@ void describeNodes(node::Pictures& pictures)
         {"", "member=orchestrator and waitingFor.size=1", "waits for {waitingFor}"},
         {"", "member=orchestrator and waitingFor", "waits for {waitingFor.size} services"},
     };
-    // In a choreography each service notifies the next service, in the order of their tiers.
+    // Only the orchestrator needs a rule for the lines between nodes. In a choreography each
+    // service notifies the next service, in the order of their tiers.
     pictures.lines = {{"member=orchestrator", "member=service", "mode=orchestrated"}};
     pictures.fields.insert(pictures.fields.end(), {{"newRun.far.timeout", "", "500ms"}});
     pictures.milestones = {
@@ -34,7 +36,8 @@ void describeNodes(node::Pictures& pictures)
         {"completes", "", "saga {1} completed", Voice::Consent},
         {"endsUndone", "", "saga {1} compensated", Voice::Refusal},
     };
-    // The default script declines the second price. A plain `start` fits any script.
+    // The default script declines the example with price=9000. The `start` without arguments works
+    // with any script.
     pictures.examples = {{"start", "", "start trip {price=120}"},
                          {"start", "", "start trip {price=9000}"},
                          {"get", "", "get balance"},
@@ -50,8 +53,8 @@ void describeNodes(node::Pictures& pictures)
                         "member=service",
                         "awaited",
                         {"step", "retriableStep", "undo", "withdraw", "handOn", "undoHeard"}}};
-    // Simulations only: a real node of an earlier release would handle this request differently
-    // from the explorer that replays its steps.
+    // Offer this request only in simulations. A real node of an earlier release would handle it
+    // differently from the explorer that replays the node's steps.
     pictures.offers = {{"Fail the next step", "member=service and simulated", "cancel 0"}};
     pictures.evidence = {
         {"steps in order", "", {"Execute", "Done"}},

@@ -58,8 +58,8 @@ StepCall Saga::callOf(const Attempt& attempt) const
             &attempt.values, finishedBoundOf(attempt.saga)};
 }
 
-/// Starts to execute or compensate a step. A repeated event for a step that is still being tried is
-/// acknowledged when that step is complete.
+/// Starts to execute or compensate a step. If the step is already being tried, the event is a
+/// duplicate, and is acknowledged when the step is complete.
 void Saga::startAttempt(const Moment& moment, const Attempt& requested, Out& out)
 {
     m_focus = requested.saga;
@@ -118,7 +118,8 @@ void Saga::tryExecute(const Moment& moment, Attempt attempt, Out& out)
     finishAttempt(moment, attempt, outcome, out);
 }
 
-/// The injected bug: compensates the declined step like the earlier steps.
+/// Implements the injected bug CompensatesUnrun: compensates the declined step although it never
+/// ran.
 void Saga::compensateRefused(const StepCall& call, Outcome& outcome, Out& out) const
 {
     if (!call.stepPlan().undo) {
@@ -151,7 +152,8 @@ void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out
         return;
     }
     if (outcome.commit && byHand) {
-        outcome.commit->entry.values = attempt.values; // includes the receipt of a Settle
+        // The values include the receipt by which a retried Settle request is recognised.
+        outcome.commit->entry.values = attempt.values;
     }
     if (outcome.commit) {
         publishBackward(call, outcome.ran,
@@ -161,8 +163,9 @@ void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out
     finishAttempt(moment, attempt, outcome, out);
 }
 
-/// Writes the result together with the events that announce it, and sends them. Acknowledges the
-/// event that triggered the attempt, so that its sender stops repeating it.
+/// Commits the attempt's result together with the events that announce it, and sends these events.
+/// Also acknowledges the event that triggered the attempt, so that the sender stops repeating that
+/// event.
 void Saga::finishAttempt(const Moment& moment, const Attempt& attempt, Outcome& outcome, Out& out)
 {
     commit(outcome, out);
@@ -208,7 +211,8 @@ void Saga::onRetry(const Moment& moment, std::uint64_t about, Out& out)
     }
 }
 
-/// Parks a compensation that keeps failing. Only this service then knows that the saga has stopped.
+/// Parks a compensation that keeps failing, until an operator steps in. No other service learns
+/// that the saga has stopped.
 void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::string& reason,
                     Out& out)
 {
@@ -263,7 +267,7 @@ void Saga::publishDone(const StepCall& call, const Values& values, Commit& commi
     }
 }
 
-/// Adds the event for the service whose step must be compensated next to the commit.
+/// Adds `event` to the commit, addressed to the service that must compensate its step next.
 void Saga::publishBackward(const StepCall& call, bool ran, Event event, Commit& commit, Out& out)
 {
     if (const auto next = nextCompensationAfter(*call.plan, call.step, ran)) {
@@ -363,8 +367,9 @@ void Saga::onResend(const Moment& moment, std::uint64_t number, Out& out)
     out.arm(Timer::Resend, timeout, number);
 }
 
-/// Withdraws the next step, unless it has run, once its service has not acknowledged Done for as
-/// long as an orchestrator would wait. Returns true if Withdraw was sent.
+/// Sends Withdraw to the next step's service if that service has not acknowledged Done for as long
+/// as an orchestrator would wait. Withdraw cancels the step unless it has already run. Returns true
+/// if Withdraw was sent.
 bool Saga::withdrawNext(const Moment& moment, const Post& waiting, Out& out)
 {
     const auto* done = std::get_if<Done>(&waiting.event);
@@ -491,7 +496,8 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     markReportedFailure(out, message.saga);
     auto outcome = compensateUnexecuted(*call, out);
     if (!outcome.commit) {
-        // With the injected bug, no tombstone is stored, but the event is sent.
+        // With the injected bug NoTombstone there is nothing to commit, but the event must still be
+        // sent.
         outcome.commit = Commit{};
     }
     publishBackward(*call, false,

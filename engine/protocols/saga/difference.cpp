@@ -11,8 +11,8 @@ bool isPartOf(const LocalTransaction& deed, const Operation& operation)
                                [&](const Operation& each) { return &each == &operation; });
 }
 
-/// Returns the last read into `name` before the set, or nullopt if that read was of another number
-/// than the set changes.
+/// Returns the last `read` operation before `set` that saved a value under `name`. Returns nullopt
+/// if that operation read another number than `set` changes.
 std::optional<DifferenceBasis> readInto(const std::string& name, const SagaPlan& plan,
                                         std::uint32_t step, const Operation& set,
                                         const Values& values)
@@ -68,7 +68,9 @@ std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step,
             added = basis->isFresh || term.minus ? added : basis;
         }
     }
-    // A compensation that uses the current value already includes the changes of all other sagas.
+    // If the sum uses the number's current value, as in `set cash cash + 30`, it already includes
+    // the changes of all other sagas. In a compensation, this holds for any use of the current
+    // value.
     if (fresh == 1 || (fresh != 0 && !isPartOf(plan.steps[step].action, set))) {
         return DifferenceBasis{};
     }

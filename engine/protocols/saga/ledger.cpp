@@ -62,7 +62,8 @@ void Ledger::afterGap()
     }
 }
 
-/// Removes the transactions of sagas that have ended everywhere, which no invariant asks for.
+/// Removes the transactions of sagas that have ended on all nodes. No invariant needs them any
+/// more.
 void Ledger::trim(const Saga& machine, ServiceHistory& book)
 {
     book.removeIf([&](const ObservedTransaction& fact) {
@@ -86,7 +87,8 @@ Ledger::StepCounts Ledger::countsOf(const Step& step, SagaId saga, const SagaPla
             continue;
         }
         const bool durable = disk != nullptr && fact.index < disk->transactions;
-        // The node that makes the step sees its own earlier writes, which reach the disk first.
+        // An action of the observed node itself counts as durable, because the node's earlier
+        // writes reach its disk before the current write.
         counts.durableActions +=
             fact.effect == Effect::Action && (durable || node == step.node()) ? 1 : 0;
         counts.actions += fact.effect == Effect::Action ? 1 : 0;

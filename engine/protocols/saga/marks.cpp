@@ -3,7 +3,7 @@
 #include <algorithm>
 
 // Marks record what a node waits for and why, so that delays and failures can be explained. This
-// file has the marks that take more than a line.
+// file has the helpers for marks that need several lines of code.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -13,15 +13,16 @@ constexpr node::Subject locksOf(SagaId saga)
     return {"locks", saga};
 }
 
-/// Choreographed: returns the subject for whatever will release a saga's locks on `service`. That
-/// is first the saga itself, and then a Confirm for that service.
+/// Returns the subject for the release of a saga's locks on `service`, in a choreography. The
+/// release waits first for the saga itself, and then for the Confirm to that service.
 constexpr node::Subject releaseOf(SagaId saga, NodeId service)
 {
     return {"release", saga * maxServices + service.value};
 }
 
-/// Choreographed: the subjects undoingOf() and withdrawalOf() wait for the acknowledgement of an
-/// event, wherever the saga is by now.
+/// In a choreography, undoingOf() and withdrawalOf() return the subjects that wait for the
+/// acknowledgement of a compensation event and of a Withdraw. These waits continue even if the saga
+/// has moved on to another service.
 constexpr node::Subject undoingOf(SagaId saga)
 {
     return {"undoing", saga};
@@ -32,8 +33,8 @@ constexpr node::Subject withdrawalOf(SagaId saga)
     return {"withdrawal", saga};
 }
 
-/// A subject without waits. The receiver of an event acts at once, so none of its own waits delays
-/// the event.
+/// A subject that never waits, which stands for the receiver of an event. The receiver handles an
+/// event at once, so its other waits must not be reported as the cause of a delay.
 constexpr node::Subject receipt{"receipt", 0};
 
 SagaId sagaOf(const Post& post)
@@ -120,9 +121,9 @@ void Saga::markRun(const Run& run, Out& out) const
     }
 }
 
-/// Marks that an event passes the saga on to its receiver. A repeated event does not: perhaps only
-/// the acknowledgement was lost, and the saga is far ahead. Nor does a Withdraw, unless a crash has
-/// ended the wait before it.
+/// Marks that the saga now waits for the event's receiver. A repeated event is not marked, because
+/// only the acknowledgement may have been lost, and the saga may be far ahead. A Withdraw does not
+/// start a new wait of the saga either, unless a crash has ended the wait for the preceding Done.
 void Saga::markPost(const Post& post, bool isRestart, Out& out) const
 {
     if (!out.isMarking() || post.tries > 0) {
@@ -145,8 +146,9 @@ void Saga::markPost(const Post& post, bool isRestart, Out& out) const
     }
 }
 
-/// Ends the waits for an acknowledged event. The saga's own wait stays if the saga has come back to
-/// this service before the acknowledgement.
+/// Ends the waits for an event that was acknowledged. The saga's own wait is not ended if the saga
+/// has returned to this service before the acknowledgement arrived, for example to compensate a
+/// step.
 void Saga::markHeard(const Post& post, Out& out) const
 {
     if (!out.isMarking() || tells<Confirm>(post)) {

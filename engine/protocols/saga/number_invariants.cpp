@@ -6,8 +6,9 @@
 #include <fmt/format.h>
 #include <set>
 
-// The invariant of the services' numbers. It calculates them from the script and the order of the
-// commits, independently of the version files and Touch records that the services use.
+// The invariant that checks the services' numbers (their named values, such as `seats`). It
+// calculates the expected values from the script and the order of the commits, independently of the
+// version files and Touch records that the services use.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -18,7 +19,7 @@ struct TransactionDeltas
     Data differences{};
 };
 
-/// The numbers of one service.
+/// Tracks the numbers of one service, and checks each commit against their expected values.
 class ServiceBalances
 {
 public:
@@ -107,7 +108,8 @@ private:
             }
             const auto key = keyOf(operation, values);
             if (operation.verb == OperationKind::Read) {
-                // A commit has only the last value of a name.
+                // The commit keeps only the last value that was saved under a name. If an earlier
+                // operation used the previous value, the result cannot be calculated.
                 isKnown = isKnown && !used.contains(operation.into);
                 values[operation.into] = std::to_string(number(key));
             } else if (operation.verb == OperationKind::Set) {
@@ -125,7 +127,8 @@ private:
 
     Data m_data;
     std::vector<TransactionDeltas> m_bookings;
-    /// Numbers that were replaced or near their limit, so that the order of changes matters.
+    /// The numbers that are no longer checked, because the order of their changes matters: they
+    /// were overwritten, or came near their limit.
     std::set<std::string> m_ordered;
 };
 

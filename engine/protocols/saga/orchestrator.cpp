@@ -67,7 +67,8 @@ void Saga::runNextStep(const Moment& moment, Run& run, Out& out)
 void Saga::ask(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
-    if (run.failedTry == run.tries) { // After a timeout, the earlier wait continues.
+    // Mark a new wait, unless this is a retry after a timeout, which continues the earlier wait.
+    if (run.failedTry == run.tries) {
         out.waits(forwardOf(run.saga), step.kind == StepKind::Retriable ? "retriableStep" : "step",
                   m_plan->nodeOf(step));
     }
@@ -95,9 +96,10 @@ std::uint64_t Saga::unsettledRuns() const
     return static_cast<std::uint64_t>(std::ranges::count(m_runs, false, &Run::settled));
 }
 
-/// Returns true if the timeout should be extended. A service that still responds to earlier
-/// requests is busy, not down. If the service does not respond at all, a step with limited attempts
-/// times out as usual, and other requests back off.
+/// Returns true if the current request should get more time instead of timing out. That is the case
+/// while the service still responds to earlier requests, because it is busy, not down. If the
+/// service does not respond at all, a step with limited attempts times out as usual, and other
+/// requests are repeated with a back-off.
 bool Saga::extendsTimeout(const Moment& moment, const Run& run)
 {
     const auto& step = stepOf(run);
@@ -136,9 +138,9 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
     out.ends(forwardOf(run.saga));
-    // If the log loses a step, the step is just requested again. But to compensate the saga, the
-    // node must know every step that may have run. So this step is on disk before the next step is
-    // requested. After the pivot, nothing is compensated.
+    // A compensatable step must be on disk before the next step is requested, because a
+    // compensation needs to know every step that may have run. Later steps are never compensated,
+    // so they are logged lazily. If a crash loses such a log entry, the step is requested again.
     const bool maybeUndone = stepOf(run).kind == StepKind::Compensatable;
     if (!hasBug(Mistake::NoSagaLog)) {
         out.applies("logsStep", run.saga, run.at + 1);
@@ -222,7 +224,9 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     m_repeats.answer(stepKey(run->saga), from);
     const auto why = fmt::format("{}: {}", message.step, message.reason);
     if (message.verdict == Verdict::Declined) {
-        if (run->steps[run->at].state == StepState::Asked) { // else it was abandoned earlier
+        // If the step is already being withdrawn, the reason for the saga's failure was marked
+        // earlier.
+        if (run->steps[run->at].state == StepState::Asked) {
             markReportedFailure(out, run->saga);
         }
         run->steps[run->at].state = StepState::Refused;
@@ -235,7 +239,8 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
         beginCompensation(moment, *run, run->at + (itself ? 1 : 0), itself, why, out);
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {
-        run->failedTry = run->tries; // The network may duplicate this message.
+        // Record the failure, so that a duplicate of this message is ignored.
+        run->failedTry = run->tries;
         markReportedFailure(out, run->saga);
         retryOrCompensate(moment, *run, why, out);
     } else {
@@ -286,7 +291,8 @@ void Saga::retryOrCompensate(const Moment& moment, Run& run, const std::string& 
         out.applies("withdrawsPivot", run.saga, m_plan->nodeOf(step));
         withdrawPivot(moment, run, reason, out);
     } else {
-        // The step may have run anyway, or may run later, so it is compensated too.
+        // Compensate the current step too, because it may have run without a response, or may still
+        // run later.
         if (step.kind != StepKind::Retriable) {
             out.applies("givesUpStep", run.saga, m_plan->nodeOf(step), run.tries);
         }
@@ -352,14 +358,15 @@ void Saga::finishSaga(Run& run, SagaState state, Out& out)
     replyToClient(run, out);
 }
 
-/// Writes SagaSettled again for ended sagas. This last log entry of a saga is written lazily, so a
-/// crash may lose it. Without the entry, the services would keep their records of this saga and all
-/// later sagas.
+/// Writes SagaSettled for the ended sagas that lack it. This last log entry of a saga is written
+/// lazily, so a crash may lose it. Without the entry, the services would keep their records of that
+/// saga and of all later sagas.
 void Saga::settleEndedSagas(Out& out)
 {
     const auto focus = m_focus;
     for (auto& run : m_runs) {
-        // A completed saga may still have to send Confirm to its services.
+        // Skip an orchestrator's completed sagas, which may still have to send Confirm to their
+        // services.
         const bool tellsNobody = run.state == SagaState::Compensated || !m_plan->isOrchestrated();
         if (!run.isOpen() && !run.settled && tellsNobody) {
             appendToSagaLog(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
@@ -375,7 +382,9 @@ void Saga::resumeAfterCrash(const Moment& moment, Out& out)
     for (auto& run : m_runs) {
         if (!run.isOpen() && run.settled) {
             run.tries = 0;
-            continue; // The script may no longer have this saga.
+            // Skip a finished saga before looking up its plan, which the script may no longer
+            // contain.
+            continue;
         }
         m_focus = run.isOpen() ? run.saga : m_focus;
         run.tries = run.state == SagaState::Parked ? run.tries : 0;

@@ -2,12 +2,13 @@
 #include "engine/node/releases.h"
 #include "engine/protocols/saga/saga.h"
 
-// Overload handling: a slow service gets each message once, and the number of open sagas is
-// bounded. The sources do not cover this.
+// Overload handling: messages to a slow service are not repeated, and the number of open sagas is
+// bounded. The cited literature on sagas does not cover overload.
 namespace lightcone::protocols::saga {
 
-/// Records a response to a message that was needlessly repeated. If other messages still wait, the
-/// service has a queue, and m_repeats holds their repeats back, however small they are.
+/// Records a duplicate response, which shows that a message was repeated needlessly. If other
+/// messages are still waiting, the service has a backlog. m_repeats then delays the repetition of
+/// these messages, even of small ones.
 void Saga::recordDuplicate(NodeId service, Out& out)
 {
     const auto waiting = m_plan->isOrchestrated() ? unsettledRuns() : m_outbox.size();
@@ -19,8 +20,9 @@ void Saga::recordDuplicate(NodeId service, Out& out)
     }
 }
 
-/// Returns true if a new saga must wait, because many sagas are open and the client has abandoned
-/// one of the same type. A saga cannot be dropped, so each timeout would add one to the backlog.
+/// Returns true if the client's new saga must not start yet: many sagas are open, and the client
+/// has given up on an open saga of the same type. A saga that has begun cannot be dropped, so
+/// without this check each client timeout would add a saga to the backlog.
 bool Saga::waitsForAbandoned(RequestId id, const SagaPlan& plan, Out& out) const
 {
     constexpr std::uint64_t fewSagas = 16;

@@ -15,8 +15,8 @@ void Saga::beginCompensation(const Moment& moment, Run& run, std::uint32_t end, 
     out.disarm(Timer::BackOff, run.saga);
     out.note("saga {} is undone because of {}", run.saga, reason);
     out.infers(subjectOf(run.saga), "", forwardOf(run.saga));
-    // This decision must survive a crash. Going forward again over compensated steps would neither
-    // complete the saga nor compensate it.
+    // The decision to compensate must survive a crash. Otherwise the saga could go forward again
+    // although some of its steps are compensated, and end neither complete nor fully compensated.
     appendToSagaLog(run, SagaTurns{run.saga, end, unsure, reason}, node::Sync::Forced, out);
     compensateNextStep(moment, run, out);
 }
@@ -67,7 +67,8 @@ void Saga::compensateNextStep(const Moment& moment, Run& run, Out& out)
 void Saga::sendCompensate(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
-    if (run.failedTry == run.tries) { // After a timeout, the earlier wait continues.
+    // Mark a new wait, unless this is a retry after a timeout, which continues the earlier wait.
+    if (run.failedTry == run.tries) {
         out.waits(subjectOf(run.saga), "undo", m_plan->nodeOf(step));
     }
     ++run.tries;
@@ -99,7 +100,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
         return;
     }
     m_repeats.answer(stepKey(run->saga), from);
-    if (run->state == SagaState::Running) { // a withdrawn pivot
+    if (run->state == SagaState::Running) { // The pivot was withdrawn before it ran.
         run->steps[run->at].state = StepState::Refused;
         out.applies("turnsAtPivot", run->saga);
         beginCompensation(moment, *run, run->at, false, run->reason, out);
@@ -123,7 +124,8 @@ void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
-    run->failedTry = run->tries; // The network may duplicate this message.
+    // Record the failure, so that a duplicate of this message is ignored.
+    run->failedTry = run->tries;
     ++run->failures;
     m_repeats.answer(stepKey(run->saga), from);
     if (run->failures > m_plan->policyOf(stepOf(*run)).retries) {

@@ -11,8 +11,9 @@ namespace {
 
 constexpr std::size_t maxOperators = 128; ///< clients whose newest request is remembered
 
-/// Returns the name of a client's receipt. A receipt is stored among a saga's values, and holds the
-/// sequence number of the client's newest Settle. No script can use this name.
+/// Returns the name under which a saga's values store the sequence number of the client's newest
+/// Settle request. This receipt identifies a retry of that request. The name contains spaces, so it
+/// cannot clash with a name in a script.
 std::string receiptName(RequestId id)
 {
     return fmt::format("settled by {}", id.client.value);
@@ -35,8 +36,8 @@ bool hasReceipt(const Saga& node, SagaId saga, RequestId id)
         || std::ranges::any_of(node.entries(), holdsIt);
 }
 
-/// Returns true if the compensation of an earlier step can fail. Only then can a retry of Settle do
-/// harm.
+/// Returns true if the compensation of a step before `step` can fail, so that the saga can be
+/// parked again. Only then is a retried Settle dangerous: it would settle that earlier step too.
 bool canParkBefore(const SagaPlan& plan, std::uint32_t step)
 {
     const auto canDecline = [](const Operation& each) {

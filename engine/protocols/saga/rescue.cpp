@@ -63,8 +63,7 @@ void addFixedParts(const Plan& plan, const SagaPlan& saga, std::vector<node::Fix
     fixed.push_back({"script", actions, actionsPart + saga.name});
 }
 
-/// Returns the sagas that may still take steps according to this disk, each with its name in the
-/// script.
+/// Returns the sagas that are unfinished according to this disk, each with its name in the script.
 std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
 {
     std::map<SagaId, std::string> open;
@@ -133,8 +132,8 @@ std::string contradictionOf(const Entry& entry, const SagaPlan& plan)
     return {};
 }
 
-/// Returns a description if a Done in the outbox is not addressed to the service of the script's
-/// next step, otherwise an empty string.
+/// Returns an error text if the outbox event is a Done whose receiver does not run the next step
+/// according to the script. Otherwise returns an empty string.
 std::string contradictionOf(const Post& post, const Plan& plan)
 {
     const auto* done = std::get_if<Done>(&post.event);
@@ -151,7 +150,7 @@ std::string contradictionOf(const Post& post, const Plan& plan)
                        done->saga, done->step, saga->name);
 }
 
-/// What a node knows of the sagas of one origin.
+/// The saga numbers of one origin (a node that starts sagas) that a node has seen.
 struct KnownNumbers
 {
     SagaId max = 0;
@@ -186,9 +185,10 @@ NumbersByOrigin numbersKnownTo(const Saga& machine)
     return known;
 }
 
-/// Rebuilds the events that a node restored from a backup may have forgotten. A service does not
-/// repeat an acknowledged event, so the restored node posts to itself the events that follow from
-/// its peers' steps. It ignores the events that it has already handled.
+/// Rebuilds the events that a node has forgotten because it was restored from a backup. Its peers
+/// do not resend events that were acknowledged. So the restored node derives the events from its
+/// peers' records of steps, and posts them to itself. It will ignore the events that it has already
+/// handled.
 Posts forgottenEvents(const Saga& machine, const std::vector<Entry>& ofPeers)
 {
     Posts posts;
@@ -220,10 +220,10 @@ Posts forgottenEvents(const Saga& machine, const std::vector<Entry>& ofPeers)
     return posts;
 }
 
-/// Reconciles a restored node with its peers: skips the saga numbers that they know, and ends the
-/// sagas that have ended since the backup. Services would respond to a saga with a used number from
-/// their records, without executing it. They would never respond to a saga that is open in the
-/// backup and has ended since.
+/// Reconciles a restored node with its peers. The node skips the saga numbers that its peers know,
+/// because for a reused number a service would respond from its records without executing the step.
+/// The node also ends the sagas that have ended since the backup, because no service would respond
+/// to them any more.
 node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
 {
     const auto& machine = node::machineOf<Saga>(stored);
@@ -255,8 +255,9 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
     if (!isOrigin) {
         return opening;
     }
-    // The log has no record for a number alone, so an ended saga without a request serves as a
-    // placeholder. It replaces the client's earlier saga, whose result is not known.
+    // The saga log has no record that only reserves a number, so write an ended saga as a
+    // placeholder. A placeholder for a client also replaces that client's earlier saga, whose
+    // result is unknown.
     const auto writePlaceholder = [&](NodeId client) {
         all.max = plan.numberAfter(all.max, self);
         write(SagaBegins{{.saga = all.max,
@@ -397,9 +398,10 @@ public:
         return {};
     }
 
-    /// Only an orchestrator stores the names of all steps, so other members cannot verify the
-    /// script while a saga is open. If another member refuses the script, this member must still be
-    /// able to go back to the old script.
+    /// Returns false if this member must not record the script's steps as fixed yet, because it has
+    /// an open saga whose steps it cannot verify. Only an orchestrator stores the names of all
+    /// steps. If another member refuses the new script, this member must still be able to go back
+    /// to the old script.
     [[nodiscard]] bool mayLearn(const node::FixedParameter& fixed,
                                 const node::Disk& stored) const override
     {

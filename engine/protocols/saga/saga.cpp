@@ -96,7 +96,8 @@ bool Saga::isOver(SagaId saga) const
     return saga == 0 || saga < finishedBelow(saga);
 }
 
-/// Returns the lowest number of this node's sagas that has not ended everywhere.
+/// Returns the lowest number among the sagas that began here and have not ended on all nodes.
+/// Returns the next saga's number if all have ended.
 SagaId Saga::oldestUnfinished() const
 {
     auto lowest = m_plan->numberAfter(m_newest, self());
@@ -115,7 +116,7 @@ Duration Saga::backOffDelay(const RetryPolicy& policy, std::uint32_t count, Dice
         pause *= 2;
     }
     pause = std::min(pause, policy.maxBackOff);
-    // The pause is random, so that two sagas that block each other can proceed.
+    // Add jitter, so that two sagas that block each other do not keep retrying at the same time.
     return dice.between(pause / 2, pause);
 }
 

@@ -10,11 +10,13 @@
 namespace lightcone::protocols::saga {
 namespace {
 
-/// The sagas that have ended. An end that a crash undid before it was reported does not count.
+/// Tracks which sagas have ended. An end does not count if a crash lost its log entry before the
+/// result was reported.
 class EndedSagas
 {
 public:
-    /// Drops the ends that a restarted node has lost. Call this before checking the step's effects.
+    /// Forgets the saga ends that a restarted node had not written to disk. Call this function
+    /// before checking the step's effects.
     void recover(const Step& step)
     {
         const auto* disk = step.restarted() ? step.diskOf(step.node()) : nullptr;
@@ -101,8 +103,9 @@ private:
         return std::nullopt;
     }
 
-    /// Records which events wait for an acknowledgement, and how many transactions must be on disk
-    /// before they count.
+    /// Records the outbox events that wait for an acknowledgement. Each event is stored with the
+    /// node's transaction count, because the event must survive a crash only once that many
+    /// transactions are on disk.
     void notePosts(const Step& step)
     {
         auto& waiting = m_waiting[step.node()];
@@ -151,8 +154,8 @@ public:
         const auto news = m_ledger.observe(step);
         m_ends.recover(step);
         if (step.restarted()) {
-            // Parked steps are forgotten when their saga ends. A crash may have undone that end, so
-            // restore them.
+            // m_parked forgets a saga's steps when the saga ends. The crash may have lost that end,
+            // so restore the parked steps from the node's entries.
             for (const auto& entry : step.machine().entries()) {
                 if (entry.state == EntryState::Parked) {
                     m_parked.emplace(entry.saga, entry.step);
@@ -248,8 +251,8 @@ private:
     EndedSagas m_ends;
     /// The steps that an operator may have compensated manually.
     std::set<std::pair<SagaId, std::uint32_t>> m_parked;
-    /// For each origin and client: the sequence number of the newest request whose saga is
-    /// compensated, and that saga.
+    /// Maps an origin and a client to the client's newest request whose saga was compensated: the
+    /// request's sequence number, and the saga's number.
     std::map<std::pair<NodeId, NodeId>, std::pair<std::uint32_t, SagaId>> m_undone;
 };
 

@@ -73,8 +73,9 @@ struct Character
         return blanks.find(code) != std::u32string_view::npos || in(0x2000, 0x200A);
     }
 
-    /// Beyond ASCII, everything outside the blocks of punctuation and symbols is a letter. So are
-    /// the joiners, which Persian and Indian words contain.
+    /// Returns true for a character that can be part of a name. Beyond ASCII, that is every
+    /// character outside the Unicode blocks of punctuation and symbols. The zero-width joiners
+    /// count as letters too, because Persian and Indic words contain them.
     [[nodiscard]] bool isLetter() const
     {
         if (code < 0xC0) {

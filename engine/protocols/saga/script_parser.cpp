@@ -27,7 +27,7 @@ bool resemblesNodeName(std::string_view word)
         && word.find_first_not_of("0123456789", 1) == std::string_view::npos;
 }
 
-/// Recursive descent over the tokens. Errors are thrown and caught in parseScript().
+/// A recursive-descent parser for scripts. It throws its errors, and parseScript() catches them.
 class Parser
 {
 public:
@@ -546,7 +546,7 @@ private:
     Script m_script;
     SagaPlan m_plan;
     std::vector<Token> m_defaults; ///< defaults of the saga's parameters, in order
-    std::set<std::string> m_values; ///< names that steps have read so far
+    std::set<std::string> m_values; ///< the names under which earlier `read`s have saved values
     const ServicePlan* m_service = nullptr;
 };
 

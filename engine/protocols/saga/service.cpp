@@ -31,8 +31,9 @@ Countermeasures rulesOf(const Saga& service)
 
 } // namespace
 
-/// Removes the sagas that have ended everywhere. A crash may have restored a state in which such a
-/// saga could still be compensated, with a semantic lock that no node would ever release.
+/// Removes the records of the sagas that have ended on all nodes, which are those before `below`
+/// from the same origin as `saga`. This also repairs the state after a crash: the disk may still
+/// hold such a saga's semantic lock, which no node would ever release.
 void Saga::pruneFinished(SagaId saga, SagaId below)
 {
     const auto origin = m_plan->originIndex(saga);
@@ -136,8 +137,8 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirm& message, Out& ou
     });
     out.applies("settles", message.saga);
     if (news) {
-        // If a crash loses this write, a later message repairs that: its `below` says which sagas
-        // have ended.
+        // The write can be lazy. If a crash loses it, the `below` of a later message shows that the
+        // saga has ended, which makes its changes permanent too.
         serviceState().makePermanent(message.saga); // Rule: settles
         out.write(Settles{message.saga}, node::Sync::Lazy);
         out.note("the changes of saga {} stay", message.saga);
@@ -166,8 +167,9 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
     using Kind = Outcome::Kind;
     Outcome outcome;
     const auto& step = call.stepPlan();
-    // Without the stored entry, a retry would execute the step twice. A request that arrives after
-    // its compensation would have an effect that nothing compensates.
+    // If the step already has an entry, respond from that entry. Otherwise a retry would execute
+    // the step twice, and a request that arrives after its compensation would leave an effect that
+    // is never compensated.
     const auto* before = entry(call.saga, call.step);
     const bool again =
         before != nullptr && before->state == EntryState::Done && hasBug(Mistake::NotIdempotent);
@@ -184,7 +186,8 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         outcome.isOnRequest = true;
         out.applies("failsOnRequest", call.saga, call.step + 1);
     }
-    // A step after the pivot must not be declined.
+    // A step after the pivot must not be declined, so there a failure that a client has requested
+    // is only temporary.
     // Rule: failsStep
     if ((outcome.isOnRequest && step.kind == StepKind::Retriable)
         || strikes(step.action.fails, call.tryNumber, moment.dice)) {
@@ -346,14 +349,16 @@ void Saga::commit(Outcome& outcome, Out& out)
     pruneFinished(write.entry.saga, write.below);
     auto kept = write;
     if (hasBug(Mistake::NoSagaLog)) {
-        kept.posts.clear(); // In a choreographed saga, all outboxes together are the log.
+        // The injected bug also loses the outbox, which is the saga log of a choreography.
+        kept.posts.clear();
     }
     out.write(std::move(kept),
               hasBug(Mistake::AnswersBeforeDurable) ? node::Sync::Lazy : node::Sync::Forced);
 }
 
-/// Adds a note for the user about each saga that has read a change which is now compensated. Such
-/// sagas go on as if nothing had happened (Garcia-Molina and Salem 1987, §1).
+/// Adds a note for the user about each saga that has read a change which is now compensated. Such a
+/// saga is not aborted; it continues with the value that it has read (Garcia-Molina and Salem 1987,
+/// §1).
 void Saga::noteDirtyReaders(const Commit& write, Out& out) const
 {
     if (write.effect != Effect::Undo) {

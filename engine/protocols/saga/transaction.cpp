@@ -157,7 +157,8 @@ void LocalTransactionExecutor::put(const std::string& key, Number& number, Amoun
     number.changed = true;
     ++number.record.version;
     number.record.writer = m_step.saga;
-    // After the pivot nothing is compensated, so these changes are permanent at once.
+    // Only a compensatable action leaves a pending change. The changes of the pivot, of later steps
+    // and of compensations are permanent at once.
     if (!m_step.undo && m_step.kind == StepKind::Compensatable) {
         number.record.pending.insert(m_step.saga);
     }
@@ -196,8 +197,9 @@ std::optional<std::string> LocalTransactionExecutor::set(const Operation& operat
     return std::nullopt;
 }
 
-/// Executes a `set` but keeps what other sagas have added since its basis was read. Their changes
-/// are the gaps between this saga's Touch records.
+/// Executes a `set`, but keeps the changes that other sagas have made since this saga read the
+/// number. For example, this saga reads 100 as `old`, another saga adds 5, and `set cash old - 30`
+/// gives 75. The other sagas' changes show as gaps between this saga's Touch records.
 void LocalTransactionExecutor::setCommutatively(const std::string& key, Amount requested,
                                                 const DifferenceBasis& basis)
 {
@@ -223,8 +225,8 @@ void LocalTransactionExecutor::setCommutatively(const std::string& key, Amount r
     addDifference(key, alone, requested);
 }
 
-/// Records the number's value before a change, if setCommutatively() could otherwise not tell this
-/// change from those of other sagas.
+/// Records the number's value before this operation changes it, if a later `set` needs that value.
+/// setCommutatively() uses it to separate this saga's change from the changes of other sagas.
 void LocalTransactionExecutor::recordPriorValue(const Operation& operation)
 {
     if (!m_countermeasures.commutative || !m_countermeasures.countsOnce) {
@@ -250,8 +252,9 @@ void LocalTransactionExecutor::addDifference(const std::string& key, Amount seen
     put(key, number, clampAmount(number.value + requested - seen), true);
 }
 
-/// Replaces a number; returns the reason if `reread` declines that. An update is lost if this saga
-/// replaces another saga's value that it has not seen (§4.3.1).
+/// Overwrites a number. An update is lost if this saga overwrites another saga's change that it has
+/// not read (§4.3.1). If the `reread` countermeasure declines the step to prevent that, returns the
+/// reason.
 std::optional<std::string> LocalTransactionExecutor::overwrite(const std::string& key,
                                                                Amount requested)
 {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-// A version file (§4.3.2) lists the changes of a number, and the number's value is the result of
-// replaying them. The entries (type Mark) are sorted by saga number, as far as each change then
-// still counts exactly once.
+// A version file (§4.3.2) lists the changes of a number, and replaying them gives the number's
+// value. The entries (type Mark) are sorted by saga number, except where that order would make a
+// change count twice or not at all.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -68,16 +68,17 @@ bool LocalTransactionExecutor::isOwnStep(const Mark& mark) const
     return mark.saga == m_step.saga && mark.step == m_step.step;
 }
 
-/// Returns true if the entry's saga has the same origin as the executing saga. Only the numbers of
-/// one origin show which saga began first.
+/// Returns true if the entry's saga was started by the same node as the executing saga. Saga
+/// numbers show which saga began first only if the same node assigned them.
 bool LocalTransactionExecutor::hasOwnOrigin(const Mark& mark) const
 {
     return m_countermeasures.plan->originIndex(mark.saga)
         == m_countermeasures.plan->originIndex(m_step.saga);
 }
 
-/// Returns true if the entry really replaces the number. An overwriting entry can also hold the
-/// result of a difference, and only the script distinguishes the two.
+/// Returns true if the entry comes from a `set` that ignores the old value, such as `set cash 0`.
+/// An entry with `overwrites` can also hold the result of a difference, such as `set cash old -
+/// 30`. Only the script distinguishes the two cases.
 bool LocalTransactionExecutor::isReplacement(const std::string& key, const Mark& mark) const
 {
     const auto* entry = mark.overwrites ? findEntry(*m_entries, mark.saga, mark.step) : nullptr;
@@ -92,8 +93,9 @@ bool LocalTransactionExecutor::isReplacement(const std::string& key, const Mark&
             && overwritesNumber(*plan, mark.step, *step.undo, key, entry->values));
 }
 
-/// Turns the entries from `place` on that hold the result of a difference back into differences,
-/// because they are about to be replayed on another value.
+/// Converts entries from index `place` on back into relative changes, if they hold the absolute
+/// result of a difference. For example, "set to 70" after a value of 100 becomes "add -30". This is
+/// needed because these entries are about to be replayed on another value.
 void LocalTransactionExecutor::rebase(const std::string& key, std::size_t place)
 {
     auto& record = at(key).record;
@@ -120,8 +122,9 @@ bool LocalTransactionExecutor::hasRead(SagaId saga, const std::string& key,
            });
 }
 
-/// Returns true if a new change must come after the entry `mark`. A change that `cancels` an
-/// earlier entry stays next to that entry if it can, so that a replacement hides both or neither.
+/// Returns true if a new change must come after the entry `mark` in the version file. `cancels` is
+/// true for a compensation of an earlier entry. Such a change stays next to that entry if possible,
+/// so that another saga's overwrite hides both or neither.
 bool LocalTransactionExecutor::mustFollow(const std::string& key, const Mark& mark, bool overwrites,
                                           bool cancels) const
 {
@@ -130,7 +133,7 @@ bool LocalTransactionExecutor::mustFollow(const std::string& key, const Mark& ma
     }
     const bool hides = isReplacement(key, mark);
     if (!overwrites && !hides) {
-        return false; // Differences commute.
+        return false; // Neither change overwrites the number, so their order does not matter.
     }
     if (mark.saga == m_step.saga || (hides && hasRead(mark.saga, key, 0))) {
         return true;
@@ -162,7 +165,8 @@ std::size_t LocalTransactionExecutor::addFileEntry(const std::string& key, bool 
         place = mustFollow(key, marks[i], overwrites, cancels) ? i + 1 : place;
     }
     rebase(key, place);
-    // A replacement cannot go before a `take` for which it would leave too little.
+    // An overwrite must come after any `take` that it would otherwise drive below zero. For
+    // example, `set seats 0` cannot come before another saga's `take seats 1`.
     auto value = amount;
     for (auto i = place; m_countermeasures.countsOnce && overwrites && i < marks.size(); ++i) {
         value = applyFileEntry(value, marks[i]);
@@ -175,8 +179,8 @@ std::size_t LocalTransactionExecutor::addFileEntry(const std::string& key, bool 
     return place;
 }
 
-/// Returns by how much the `set` would change the number if no other saga had changed it since the
-/// read.
+/// Returns by how much the `set` would change the number if no other saga had changed the number
+/// since this saga read it.
 Amount LocalTransactionExecutor::differenceOf(const std::string& key, Amount requested,
                                               const DifferenceBasis& basis)
 {
@@ -197,8 +201,9 @@ void LocalTransactionExecutor::fileDifference(const std::string& key, Amount req
 {
     const auto place = addFileEntry(key, false, differenceOf(key, requested, basis));
     auto& record = at(key).record;
-    // The entry shows the value that the script has set, provided that rebase() can still find this
-    // step's Entry whenever an earlier change is compensated.
+    // Store the absolute value that the script has set instead of the difference, if both give the
+    // same result. That is safe only if rebase() can convert the entry back whenever an earlier
+    // change is compensated, for which this step's Entry must still exist.
     bool showsResult = valueBefore(record, place + 1) == requested
         && !overwritesNumber(*m_step.plan, m_step.step, m_step.plan->steps[m_step.step].action, key,
                              m_values);
@@ -213,8 +218,8 @@ void LocalTransactionExecutor::fileDifference(const std::string& key, Amount req
     put(key, at(key), replayVersionFile(record), true);
 }
 
-/// Executes a compensation's `set`. If the set restores an old value, the step's entries are
-/// removed from the version file instead. Any other value is filed as an ordinary change.
+/// Executes a compensation's `set`. If the `set` restores the old value, removes the step's entries
+/// from the version file. Otherwise adds an entry, as for an ordinary change.
 void LocalTransactionExecutor::removeFileEntries(const std::string& key, Amount requested,
                                                  const std::optional<DifferenceBasis>& basis)
 {
@@ -234,8 +239,8 @@ void LocalTransactionExecutor::removeFileEntries(const std::string& key, Amount 
     put(key, at(key), replayVersionFile(record), true);
 }
 
-/// Returns true if removing this step's entries, which begin at `first`, has the effect that the
-/// `set` asks for.
+/// Returns true if the compensation's `set` restores the old value, so that removing this step's
+/// entries from the version file has the same effect. The entries begin at index `first`.
 bool LocalTransactionExecutor::restoresOldValue(const std::string& key, Amount requested,
                                                 const std::optional<DifferenceBasis>& basis,
                                                 std::size_t first)
@@ -253,7 +258,8 @@ bool LocalTransactionExecutor::restoresOldValue(const std::string& key, Amount r
         return differenceOf(key, requested, *basis)
             == -effectOfMarks(record, [&](const Mark& mark) { return isOwnStep(mark); });
     }
-    // Any value since the saga's previous change counts as an old value.
+    // The `set` may restore any value that the number had between this saga's previous change and
+    // this step.
     auto value = record.base;
     bool isOld = value == requested;
     for (std::size_t i = 0; i < first; ++i) {

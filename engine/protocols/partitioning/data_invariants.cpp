@@ -46,7 +46,7 @@ public:
 
 private:
     ClientHistory m_history;
-    EventId m_lastChecked{}; ///< so that each step is checked only once
+    EventId m_lastChecked{}; ///< the last step that was checked, so that no step is checked twice
 };
 
 /// Checks that a scan returns each key once, with a value that the key had at some moment since the
@@ -120,7 +120,8 @@ public:
             forgetUnsynced(step);
         }
         step.forEachWritten<TakeOver>([&](const TakeOver& write) {
-            // Forget the lost writes by key: splits and merges change the shard of a key.
+            // Forget the executions in the lost shard, because their retries are executed again.
+            // Select them by key, not by shard id, because splits and merges change a key's shard.
             const SpanView lost{write.grant.begin, write.grant.end};
             std::erase_if(m_executed, [&](const auto& each) {
                 const auto point = step.machine().placement().pointOf(each.second.key);
@@ -152,7 +153,7 @@ private:
     {
         NodeId node{};
         ShardId shard = 0;
-        Epoch epoch = 0; ///< of the shard
+        Epoch epoch = 0; ///< the shard's epoch at the time of the execution
         std::string key{};
     };
 
@@ -177,11 +178,12 @@ private:
             }
             const auto held = shards.find(executed.shard);
             if (held == shards.end() || held->second.epoch < executed.epoch) {
-                return true; // The disk did not even show that the shard belongs to this node.
+                return true; // Even this node's ownership of the shard had not reached the disk.
             }
             const auto& shard = held->second;
             if (shard.epoch > executed.epoch || shard.standing != Standing::Owned) {
-                return false; // Later changes of the shard are on disk.
+                // A later change of the shard is on disk, so the execution is on disk too.
+                return false;
             }
             const auto session = shard.sessions.find(request.client);
             return session == shard.sessions.end() || session->second.sequence < request.sequence;
@@ -245,8 +247,8 @@ private:
         kv::Entries entries{};
     };
 
-    /// Compares the adopted shard with the one that was handed over. Skips the keys that held
-    /// requests have written in the same step.
+    /// Compares the adopted shard with the entries that the old owner handed over. Skips the keys
+    /// that were written in the same step, by requests that had been waiting for the shard.
     static Verdict compare(const Step& step, const Copy& piece, const kv::Entries& before)
     {
         std::set<std::string> written;

@@ -123,7 +123,9 @@ void perform(Holdings& store, const CutShard& write)
     right.end = left.end;
     right.epoch = write.number;
     right.asked = write.number;
-    right.sessions = left.sessions; // A retry may concern a key in either half.
+    // Both halves keep the client sessions, because a retried write may be for a key in either
+    // half.
+    right.sessions = left.sessions;
     for (const auto& key : write.right) {
         right.entries.insert_or_assign(key, *left.entries.find(key));
         left.entries.erase(key);
@@ -147,7 +149,8 @@ void perform(Holdings& store, const JoinShards& write)
     mergeSessions(left.sessions, right.sessions);
     left.end = right.end;
     left.epoch = write.number;
-    // A record of the merged shard stays, so that late pieces can be distinguished from new ones.
+    // Keep a tombstone for the right shard, so that a late piece of one of its earlier moves is not
+    // mistaken for a new move.
     right.standing = Standing::Gone;
     right.epoch = write.number;
     right.handed = write.number;
@@ -208,7 +211,9 @@ void perform(Directory& map, const BeginChange& write)
     } else {
         const auto wish = map.wishes.find(change.shard);
         if (wish != map.wishes.end() && wish->second == change.to) {
-            map.wishes.erase(wish); // The node that takes over a shard may not be its final owner.
+            // Drop the planned move only if it has this target. A lost node's shard may go to
+            // another node first, and still has to move on.
+            map.wishes.erase(wish);
         }
         findMapEntry(map, change.shard)->movesTo = change.to;
     }

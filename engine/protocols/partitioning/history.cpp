@@ -77,7 +77,8 @@ KeyHistory::Indexes KeyHistory::candidates(const ObservedValue& value, Tick begu
     for (std::size_t i = 0; i < m_versions.size(); ++i) {
         const auto& version = m_versions[i];
         const auto newest = std::max(version.begun, begun);
-        // If any version supersedes this one, it is usually a later one, so search from the end.
+        // A version is ruled out if another version has certainly replaced it. That is usually a
+        // later version, so search from the end.
         const bool fits =
             value.matches(version.value)
             && std::none_of(m_versions.rbegin(), m_versions.rend(), [&](const Version& other) {
@@ -94,7 +95,8 @@ bool KeyHistory::allows(const ObservedValue& value, Tick begun) const
 {
     const bool isKnown = std::ranges::any_of(
         m_versions, [&](const Version& version) { return value.matches(version.value); });
-    // An unknown value is allowed if old versions were removed, because it cannot be checked.
+    // A value that matches no known version cannot be checked once old versions have been removed,
+    // so it is allowed then.
     return isKnown ? !candidates(value, begun).empty() : m_forgets;
 }
 
@@ -102,7 +104,9 @@ void KeyHistory::read(const ObservedValue& value, Tick begun, Tick now)
 {
     const auto found = candidates(value, begun);
     if (found.size() != 1) {
-        return; // The response does not identify one write, for example if a value was repeated.
+        // The response does not identify a single write. For example, two writes stored the same
+        // value.
+        return;
     }
     auto& version = m_versions[found.front()];
     version.ended = std::min(version.ended, now);
@@ -201,7 +205,8 @@ void ClientHistory::recordExecutions(const Step& step)
         }
     });
     step.forEachWritten<Execute>([&](const Execute& write) {
-        // Skip the writes without effect: they found no key, or another value than expected.
+        // Record only the writes that took effect. A delete of an absent key and a failed
+        // compare-and-swap change nothing.
         if (std::ranges::find(changed, write.request) != changed.end()) {
             // If the client has abandoned the operation, its start is unknown.
             const auto* asked = find(write.request);
@@ -238,14 +243,16 @@ void ClientHistory::recordResponses(const Step& step)
     });
 }
 
-/// Records the writes that were lost with a node, when another node takes over its shard, and
-/// resets the histories of the shard's keys.
+/// Handles a node's takeover of a lost node's shard: records the writes that were lost, and resets
+/// the histories of the shard's keys.
 void ClientHistory::forgetLost(const Step& step, EventId event)
 {
     step.forEachWritten<TakeOver>([&](const TakeOver& write) {
         auto& newest = m_granted[write.grant.shard];
         if (write.grant.number < newest) {
-            return; // A lost node got an old Grant late. It has no lease, so it does not serve.
+            // An old Grant has reached a node that was since declared lost. That node has no lease,
+            // so it does not serve.
+            return;
         }
         newest = write.grant.number;
         const auto& machine = step.machine();

@@ -74,7 +74,7 @@ bool mergeIntoMap(Places& places, const Place& fresh)
     const bool follows =
         places.empty() || (same == places.end() && !places.back().view().overlaps(fresh.view()));
     if (follows) {
-        places.push_back(fresh); // Fast path: a whole map arrives in order.
+        places.push_back(fresh); // Fast path: the entries of a whole map arrive in order.
         return true;
     }
     Places next;
@@ -113,7 +113,8 @@ std::string keyBoundOf(std::string_view row)
 {
     const auto low =
         std::ranges::find_if(row, [](char c) { return static_cast<unsigned char>(c) <= '.'; });
-    return std::string(row.begin(), low) + (low == row.end() ? "" : "/"); // '/' follows '.'
+    // In ASCII, '/' is the character after '.'.
+    return std::string(row.begin(), low) + (low == row.end() ? "" : "/");
 }
 
 std::string_view columnOf(std::string_view key)

@@ -23,7 +23,8 @@ void MapService::start(const Moment& moment, Out& out)
     resendOrders(moment, out);
 }
 
-/// Returns the latest time, on this node's clock, at which a lease ends if it is renewed now.
+/// Returns when a lease that is renewed now ends at the latest, on this node's clock. The result
+/// allows for clock drift.
 Instant MapService::leaseEnd(const Moment& moment) const
 {
     const auto longest =
@@ -48,7 +49,7 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
     }
     if (store->second.membership == Membership::Lost) {
         out.ignoresBecause("the node was declared lost");
-        return; // Without a response, the node gets no lease.
+        return; // Send no response, so that the node gets no lease.
     }
     m_leases[from] = leaseEnd(moment);
     out.applies("hearsReport");
@@ -57,8 +58,8 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
         Rebalancer(m_node).suspendAverages(moment);
     }
     const auto over = std::max<std::int64_t>(news.over.count(), 1);
-    // A report may be older than a move or merge. Use its sizes only for the shards that the map
-    // assigns to the sender.
+    // The report may predate a move or a merge. So use its sizes and rates only for the shards that
+    // the map assigns to the sender.
     for (const auto& place : m_directory.places) {
         const auto load = std::ranges::lower_bound(news.loads, place.shard, {}, &ShardLoad::shard);
         if (place.owner != from || load == news.loads.end() || load->shard != place.shard) {
@@ -132,7 +133,8 @@ void MapService::startPlannedMerges(Out& out)
             continue;
         }
         if (left->owner != right->owner) {
-            // A shard that must leave its node does not wait for a silent target.
+            // Move the right shard to the left shard's owner. Skip this if that owner is silent and
+            // the right shard must leave its node, because the shard would be stuck there.
             if (!planner().isSilent(left->owner) || isActive(m_directory.stores, right->owner)) {
                 out.ends(subjects::plan(right->shard));
                 out.infers(subjects::plan(right->shard), "", subjects::plan(shard));
@@ -185,7 +187,8 @@ void MapService::sendOrder(const Change& change, Out& out)
     case ChangeKind::Move:
         if (change.step == ChangeStep::Working) {
             if (shouldCancel(change)) {
-                // If the owner cannot cancel the move, the move must continue. So send both orders.
+                // Released asks the owner to cancel the move. Migrate is sent too, because the move
+                // must continue if the owner cannot cancel it.
                 out.send(change.from, Released{number, change.shard});
             }
             out.send(change.from, Migrate{number, change.shard, change.to});
@@ -221,7 +224,8 @@ void MapService::resendOrders(const Moment& moment, Out& out)
     if (!m_directory.changes.empty() || waitsForLeases) {
         out.arm(Timer::Drive, parameters().retry);
     }
-    startPlannedMoves(out); // Planned changes may have waited for a lost node's changes.
+    // Planned changes may have been blocked by the changes of a lost node, which have ended now.
+    startPlannedMoves(out);
 }
 
 /// Records the new owner in the map, once that node has the shard.
@@ -278,7 +282,8 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
         m_averages.erase(change.shard);
         m_averages.erase(change.other);
     }
-    // Wait before the next change, because the known load predates the split or merge.
+    // Leave both shards unchanged for a while, because their reported load predates the split or
+    // merge.
     Rebalancer(m_node).startCooldown(moment, change.shard);
     Rebalancer(m_node).startCooldown(moment, change.other);
     if (!news.done) {
@@ -299,8 +304,8 @@ void MapService::reassignLostShards(const Moment& moment, Out& out)
     const auto stores = m_directory.stores;
     for (const auto& [node, store] : stores) {
         const auto lease = m_leases.find(node);
-        // A lost node may only be cut off, and serves until its lease ends. An earlier grant would
-        // give its shards two owners.
+        // A node that was declared lost may only be unreachable, and then serves until its lease
+        // ends. Reassigning its shards earlier would give them two owners.
         const bool over = lease == m_leases.end() || lease->second <= moment.now;
         if (store.membership == Membership::Lost && over) {
             reassignLostShards(node, out);
@@ -320,7 +325,7 @@ void MapService::reassignLostShards(NodeId lost, Out& out)
         out.applies("closesLost", change.shard, lost);
         commit(EndChange{number, false, {}}, out);
         if (change.kind == ChangeKind::Move && change.step == ChangeStep::Working) {
-            // The shard goes to whichever end of the move survives.
+            // Give the shard to the surviving node of the move: its source or its target.
             const auto* place = m_directory.findShard(change.shard);
             grantShard(*place, lost, takes ? change.from : change.to, out);
         }
@@ -372,8 +377,8 @@ void MapService::endCancelledMove(const Moment& moment, const Change& move, Out&
     startPlannedMoves(out);
 }
 
-/// Cancels a planned merge of `right` with its left neighbour, which would begin the same move
-/// again.
+/// Cancels a planned merge of `right` with its left neighbour. Otherwise that merge would restart
+/// the move of `right` that was just cancelled.
 void MapService::cancelMerge(ShardId right, Out& out)
 {
     const auto& places = m_directory.places;
@@ -383,8 +388,9 @@ void MapService::cancelMerge(ShardId right, Out& out)
     }
 }
 
-/// Updates each node's silence, and returns true if a node has become silent or is back. Time
-/// counts only while reports arrive, so a map service that was paused or cut off suspects nobody.
+/// Updates how long each storage node has not reported. Returns true if a node has become silent,
+/// or has resumed reporting. Time counts only while other reports arrive, so a map service that was
+/// paused or cut off suspects no node.
 bool MapService::updateSuspicion(const Moment& moment, NodeId reporter)
 {
     if (parameters().silentAfter == 0) {
@@ -402,8 +408,8 @@ bool MapService::updateSuspicion(const Moment& moment, NodeId reporter)
     return isNews;
 }
 
-/// Redirects the shards of drained and lost nodes from a silent target to a node that reports, if
-/// there is one.
+/// Chooses a new target for each shard that must leave a drained or lost node, if its planned
+/// target has stopped reporting and another node still reports.
 void MapService::retargetMoves(Out& out)
 {
     for (const auto& place : m_directory.places) {

@@ -11,12 +11,12 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// If writes arrive faster than they can be copied, the shard is handed over after this many
-/// rounds.
+/// The max number of catch-up rounds. If writes arrive faster than they can be copied, the shard is
+/// frozen and handed over after these rounds.
 constexpr std::uint32_t maxCatchUpRounds = 4;
 
-/// A target of an earlier release ignores probes. It gets the piece again after this many probes,
-/// and again whenever their number has doubled.
+/// A target that runs an earlier release ignores probes. So the piece itself is resent after this
+/// many unanswered probes, and again after 64, 128 and so on.
 constexpr std::uint64_t probesBeforeRepeat = 32;
 
 /// Estimates the size of the current piece.
@@ -27,7 +27,8 @@ std::size_t pieceBytes(const Outgoing& going, const Shard& shard)
         + (going.phase == Phase::HandingOver ? sessionBytes * shard.sessions.size() : 0);
 }
 
-/// Removes as many of the first keys as fit into one message, and returns them with their values.
+/// Removes from the front of `keys` as many keys as fit into one message, and returns them with
+/// their values.
 template <class Keys>
 Cells takeCells(Keys& keys, const kv::Entries& entries, std::size_t maxKeys)
 {
@@ -87,8 +88,9 @@ void Migration::onMessage(const Moment&, NodeId from, const Migrate& order, Out&
 
 void Migration::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
 {
-    // A crash loses the list of keys that have changed since they were sent. Without a new number,
-    // the target would keep the earlier pieces, and miss those changes.
+    // Give each attempt a new number, so that the target discards the pieces of earlier attempts. A
+    // crash loses the list of keys that were written after they were sent, so those pieces may be
+    // outdated.
     commit(BeginAttempt{m_holdings.attempts + 1}, out);
     Outgoing going;
     going.number = number;
@@ -109,8 +111,8 @@ void Migration::nextPiece(ShardId id, Out& out)
     going.cells.clear();
     if (going.phase == Phase::Copying) {
         going.cells = takeCells(going.rest, entries, parameters().chunk);
-        // A handover cannot be cancelled. So even an empty shard first sends one piece, and waits
-        // for the target's response.
+        // Even an empty shard first sends one piece and waits for the target's response. A handover
+        // cannot be cancelled, so it must not begin before the target has responded.
         if (going.cells.empty() && (going.piece > 0 || !parameters().cancelsMoves)) {
             going.phase = Phase::CatchingUp;
         }
@@ -122,11 +124,12 @@ void Migration::nextPiece(ShardId id, Out& out)
         if (!hasBug(Mistake::OldOwnerServes)
             && m_holdings.shards.at(id).standing == Standing::Owned) {
             out.applies("freezes", id, going.to);
-            // The freeze is on disk before the last piece leaves. Otherwise this node could serve
-            // the shard again after a crash, beside the new owner.
+            // The freeze must be on disk before the last piece is sent. Otherwise this node could
+            // serve the shard again after a crash, at the same time as the new owner.
             commit(Freeze{id, going.number, going.to}, out);
         }
-        // Large values can need several pieces, while the shard is frozen.
+        // With large values, the remaining keys can need several pieces. The shard stays frozen
+        // meanwhile, and only the last piece hands it over.
         if (going.dirty.empty()) {
             going.phase = Phase::HandingOver;
             out.note("hands shard {} over to {}", id, nameOf(going.to));
@@ -156,8 +159,8 @@ void Migration::sendPiece(ShardId id, Out& out)
     out.arm(Timer::Resend, parameters().retry, id);
 }
 
-/// Repeats an unacknowledged piece. A large piece may still be in flight, and a second copy would
-/// delay all later messages, so a probe is sent instead.
+/// Resends the unacknowledged piece, or sends a small probe if the piece is large. A large piece
+/// may still be in flight, and a second copy would delay all later messages.
 void Migration::resendPiece(ShardId id, Out& out)
 {
     const auto going = m_outgoing.find(id);
@@ -179,8 +182,8 @@ void Migration::resendPiece(ShardId id, Out& out)
     sendPiece(id, out);
 }
 
-/// Links keep messages in order. So if the probe was sent after the piece, either the piece or its
-/// acknowledgement is lost, and the piece is sent again.
+/// Resends the current piece if the response is to a probe that was sent after that piece. Links
+/// keep messages in order, so the piece or its acknowledgement must have been lost.
 void Migration::onProbeResponse(const Copied& answer, Out& out)
 {
     auto& probes = m_probes[answer.shard];
@@ -216,7 +219,8 @@ void Migration::recordDirtyKey(ShardId id, const std::string& key)
 void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
     const auto held = m_holdings.shards.find(piece.shard);
-    // A late copy would replace the shard, and lose the writes since its adoption.
+    // Only repeat Adopted if this move is already complete. Adopting a late piece would replace the
+    // shard, and lose the writes since the first adoption.
     if (held != m_holdings.shards.end() && held->second.epoch >= piece.number) {
         out.applies("reportsChange");
         sendAdopted(from, piece.shard, piece.number, out);
@@ -337,7 +341,8 @@ void Migration::onMessage(const Moment&, NodeId from, const Release& order, Out&
     if (going != m_outgoing.end() && going->second.number == order.number) {
         retireShard(order.shard, order.number, going->second.to, out);
     }
-    // If the shard has since come back or moved on, the order is old and already executed.
+    // Confirm the release once this move has handed the shard over. That includes a late Release
+    // for a shard that has since come back or moved on.
     if (shard.handed >= order.number || shard.epoch > order.number) {
         out.applies("reportsChange");
         out.send(from, Released{order.number, order.shard});
@@ -363,8 +368,9 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
     StorageNode(m_node).serveHeldRequests(moment, grant.shard, out);
 }
 
-/// Only the owner can cancel a move, because only the owner knows whether the handover has begun.
-/// The owner reports the result in its response to the Migrate that follows this order.
+/// Cancels a move on the shard's owner, unless the handover has begun. Only the owner can decide
+/// this, because only the owner knows how far the move has come. It reports the result in its
+/// response to the Migrate that follows this order.
 void Migration::cancelMove(const Released& order, Out& out)
 {
     const auto found = m_holdings.shards.find(order.shard);
@@ -387,13 +393,14 @@ void Migration::cancelMove(const Released& order, Out& out)
     }
     out.applies("cancelsMove");
     stopSending(order.shard, out);
-    // The record keeps a late Migrate from beginning the move again.
+    // A CutShard without a split point only records the move's number, so that a late Migrate does
+    // not restart the move.
     commit(CutShard{order.shard, order.number, 0, {}, {}}, out);
     out.note("keeps shard {}: its move is cancelled", order.shard);
 }
 
-/// On the target, discards the pieces of cancelled moves: the map is new enough to contain the
-/// move, but no longer shows it.
+/// Discards the pieces that this node has received for cancelled moves. A move was cancelled if the
+/// map's version is at least the move's number, but the map does not show the shard as moving here.
 void Migration::discardCancelled(const NewMap& map, Out& out)
 {
     std::vector<Copy> ended;

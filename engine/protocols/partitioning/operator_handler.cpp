@@ -34,8 +34,9 @@ void OperatorHandler::commitAndReply(RequestId id, const Planned& planned, Out& 
     out.reply(id, planned);
 }
 
-/// The cause of a refusal can pass, so without a record a late copy of the request would be
-/// executed. The record is a response with version 0, which no map has.
+/// Refuses the request, and stores the refusal. The reason for a refusal can go away, and a late
+/// duplicate of the request would then be executed. The refusal is stored as a response with
+/// version 0, which no map has.
 void OperatorHandler::commitAndRefuse(RequestId id, std::string why, Out& out)
 {
     if (node::hasChange(parameters().release, "storesRefusedOrders")) {
@@ -128,7 +129,8 @@ void OperatorHandler::handleRequest(const Moment& moment, RequestId id, const Ad
         commitAndRefuse(id, fmt::format("{} takes part already", nameOf(order.node)), out);
         return;
     }
-    // A node that was being drained may still serve under its lease.
+    // Keep an existing lease entry, because a node that was being drained may still serve under
+    // that lease.
     m_leases.try_emplace(order.node, moment.now);
     changeMembership(id, order.node, {m_placement.weights().at(order.node), Membership::Active},
                      out);

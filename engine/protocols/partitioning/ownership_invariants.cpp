@@ -31,7 +31,9 @@ public:
         const auto claim = [&](ShardId shard, Epoch epoch) {
             auto& known = m_claims[shard];
             if (known.epoch > epoch && isLost(step)) {
-                return; // A lost node got an old order late. It has no lease, so it does not serve.
+                // An old order has reached a node that was since declared lost. That node has no
+                // lease, so it does not serve.
+                return;
             }
             if (known.epoch >= epoch && known.node != step.node() && !verdict) {
                 verdict =
@@ -107,8 +109,8 @@ private:
         return std::nullopt;
     }
 
-    /// Returns true if the map service considers the node lost, so that its shards belong to
-    /// others.
+    /// Returns true if the map service has declared the node lost, so that its shards go to other
+    /// nodes.
     static bool isLost(const Step& step)
     {
         const auto* map = step.machineOf(mapId(step.machine().parameters()));
@@ -120,8 +122,8 @@ private:
         return store != stores.end() && store->second.membership == Membership::Lost;
     }
 
-    /// Resets a restarted node's claims to what its disk has. Changes that had not reached the disk
-    /// before the crash were never visible.
+    /// Resets a restarted node's recorded ownership of shards to the state on its disk. No other
+    /// node has seen the changes that had not reached the disk before the crash.
     void rollBackToDisk(const Step& step)
     {
         const auto& shards = step.machine().holdings().shards;
@@ -136,7 +138,7 @@ private:
         }
     }
 
-    /// At the first observation of a node, derives its earlier claims from its current shards.
+    /// Records the shards that a node already owns when it is first observed.
     void initFromState(const Step& step)
     {
         for (const auto& [id, shard] : step.machine().holdings().shards) {
@@ -199,7 +201,8 @@ private:
     {
         Epoch version = 0;
         Epoch kept = 0;
-        std::map<std::string, Epoch> epochs{}; ///< by key
+        /// For each key, the newest epoch that the node has sent in a request.
+        std::map<std::string, Epoch> epochs{};
     };
     std::map<NodeId, NodeVersions> m_known;
 };
@@ -256,7 +259,8 @@ public:
         if (!step.there() || step.machine().role() != Role::MapService) {
             return std::nullopt;
         }
-        // Stalled moves resume when their node is back, so check the limit only when a move begins.
+        // Check the limit only when a move begins. At other times the limit may be exceeded,
+        // because stalled moves resume when their node is back.
         const auto& directory = step.machine().directory();
         const auto before = std::exchange(m_version, directory.version);
         const bool begins = std::ranges::any_of(directory.changes, [&](const auto& each) {

@@ -70,7 +70,8 @@ void Partitioning::deliver(const Moment& moment, NodeId from, const Held& messag
 
 void Partitioning::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
-    // These three messages have a second meaning, which depends on the receiver's role.
+    // Three messages are handled differently depending on the receiver's role. For example,
+    // Released confirms a move to the map service, but asks a storage node to cancel one.
     const auto* map = std::get_if<NewMap>(&message);
     const auto* released = std::get_if<Released>(&message);
     const auto* adopted = std::get_if<Adopted>(&message);
@@ -121,7 +122,7 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
                     OperatorHandler(*this).handleRequest(moment, id, held, out);
                 }
             } else if (m_role != Role::Router) {
-                // Clients are distributed over the routers.
+                // Choose the router by the client's id, which spreads the clients over the routers.
                 const auto turn = (id.client.value - firstClient) % parameters().routers;
                 out.applies("redirects", routerId(turn + 1));
                 out.redirect(id, routerId(turn + 1));

@@ -5,8 +5,9 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// After an automatic move, the target's load must be at least this fraction below the source's
-/// load before the move. This is also the min gain of a whole plan.
+/// The min relative gain of automatic balancing. After a move, the target's load must be at least
+/// this fraction below the load that the source had before. A whole plan must also reach this value
+/// in gainOf().
 constexpr double minGain = 0.1;
 
 /// Returns true if the difference is more than three standard deviations.
@@ -85,7 +86,8 @@ std::vector<Wish> Planner::movesForResize(const Stores& after, NodeId changed) c
     for (const auto& place : m_directory.places) {
         const auto was = destinationOf(place);
         const auto owner = m_placement.ownerOf(place, after);
-        // A shard that an operator has placed stays there, unless that node leaves.
+        // A shard that an operator has moved away from its hashed owner stays where it is, unless
+        // its node leaves.
         const bool placed = m_placement.ownerOf(place, m_directory.stores) != was;
         const bool mustGo = !joins && was == changed;
         if (was != owner && (!placed || mustGo)) {
@@ -119,8 +121,9 @@ AverageLoad Planner::averageOf(ShardId shard) const
     return found == m_averages.end() ? AverageLoad{} : found->second;
 }
 
-/// Returns true if the shard's request rate calls for a split. If a merge could undo the split, the
-/// average must exceed splitLoad too, unless the reported rate is far above it.
+/// Returns true if the shard's request rate exceeds splitLoad, so that the shard should be split.
+/// If automatic merges are on, a short burst could cause a split that a merge then reverts. So the
+/// average rate must exceed splitLoad too, unless the reported rate is far above the limit.
 bool Planner::isHot(ShardId shard, std::uint64_t rate) const
 {
     const auto& given = parameters();
@@ -133,8 +136,8 @@ bool Planner::isHot(ShardId shard, std::uint64_t rate) const
                         given.splitLoad / inSeconds(given.report));
 }
 
-/// Returns true if a node's average load is too high. Returns false while a shard has no report
-/// yet.
+/// Returns true if some node's average load is at least maxSkew times the mean of all nodes.
+/// Returns false while a shard's load has not been reported yet.
 bool Planner::isSkewLasting() const
 {
     std::map<NodeId, double> loads;
@@ -173,8 +176,8 @@ double Planner::keySpaceShareOf(const Place& place) const
     return static_cast<double>(keys) / static_cast<double>(all);
 }
 
-/// Weighs the shards by their requests or, if there are no requests, by their keys. An empty shard
-/// has a small weight.
+/// Returns the shards with their weights for balancing. The weight is the request rate or, if no
+/// shard gets requests, the number of keys. An empty, idle shard still has a small weight.
 std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) const
 {
     const bool busy =
@@ -182,7 +185,8 @@ std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) 
     std::vector<WeightedShard> shards;
     for (const auto& place : m_directory.places) {
         if (spread == BalanceMode::Lasting) {
-            // A shard whose move is postponed still loads its owner.
+            // Count a shard for its current owner, not for its planned destination, because the
+            // owner serves the shard while its move is postponed.
             if (m_directory.changeOf(place.shard) == nullptr) {
                 const auto average = averageOf(place.shard);
                 shards.push_back(
@@ -198,8 +202,8 @@ std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) 
     return shards;
 }
 
-/// Returns the heaviest shard of `from` that weighs less than `gap` by more than the noise, or
-/// nullptr if there is none.
+/// Returns the heaviest shard of node `from` whose weight is below the load difference `gap` by
+/// more than the statistical noise. Returns nullptr if there is no such shard.
 Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, NodeId from,
                                             NodeId to, double gap)
 {
@@ -217,10 +221,10 @@ Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, 
     return best;
 }
 
-/// Plans moves that balance the load. First, shards without an active owner go to the least loaded
-/// node. Then, if `spread` asks for it, the heaviest shard that helps moves from the most loaded
-/// node to the least loaded or the joining node. This repeats until no move improves the balance.
-/// Silent nodes neither give nor receive shards.
+/// Plans moves that balance the load. First, each shard without an active owner goes to the least
+/// loaded node. Then, if the mode `spread` allows it, the most loaded node gives a shard to the
+/// least loaded or the joining node: its heaviest shard whose move improves the balance. This
+/// repeats until no such shard is left. Silent nodes neither give nor receive shards.
 std::vector<Wish> Planner::balancingMoves(const Stores& stores, BalanceMode spread,
                                           NodeId joins) const
 {
@@ -296,8 +300,8 @@ NodeId Planner::emptiestStore(const Stores& stores) const
     return minimum == shards.end() ? NodeId{} : minimum->first;
 }
 
-/// Returns by how much the moves lower the sum of the squares of the nodes' average loads, relative
-/// to the square of the mean load.
+/// Returns how much the moves improve the balance: the decrease in the sum of the nodes' squared
+/// average loads, divided by the square of the mean load.
 double Planner::gainOf(const std::vector<Wish>& wishes) const
 {
     std::map<NodeId, double> loads;
@@ -317,8 +321,9 @@ double Planner::gainOf(const std::vector<Wish>& wishes) const
     return all > 0 ? gain / (mean * mean) : 0;
 }
 
-/// The average loads decide whether any shards move. The plan from the newest reports is then
-/// preferred, if its gain is about as high.
+/// Returns the moves that correct a lasting skew, or none if the plan from the average loads gains
+/// too little. A second plan, computed from the newest reports, is preferred if it gains about as
+/// much.
 std::vector<Wish> Planner::movesForLastingSkew() const
 {
     const auto lasting = balancingMoves(m_directory.stores, BalanceMode::Lasting);
@@ -327,7 +332,8 @@ std::vector<Wish> Planner::movesForLastingSkew() const
         return {};
     }
     const auto newest = balancingMoves(m_directory.stores, BalanceMode::All);
-    // A plan with more moves must gain more.
+    // The plan from the newest reports must gain 10 % more if it has more moves, and may gain 10 %
+    // less otherwise.
     const auto needed = newest.size() > lasting.size() ? 1 + minGain : 1 - minGain;
     return gainOf(newest) >= needed * gain ? newest : lasting;
 }

@@ -11,7 +11,8 @@ namespace {
 /// After a split, a merge or a cancelled move, a shard stays unchanged for this many reports.
 constexpr int quietReports = 5;
 
-/// The number of reports between two load checks. The load needs time to follow moved shards.
+/// The number of report intervals between two load checks, so that the reported load reflects the
+/// previous moves.
 constexpr int balanceReports = 5;
 
 } // namespace
@@ -55,8 +56,9 @@ void Rebalancer::startCooldown(const Moment& moment, ShardId shard)
     m_quiet[shard] = moment.now + quietReports * parameters().report;
 }
 
-/// A node that was silent first serves the requests that have waited for it, and the other nodes
-/// may have been idle meanwhile. Neither is skew, so the averages start again after that backlog.
+/// Discards the average loads when a silent node returns, and suspends them for a while. That node
+/// first serves its backlog of requests, while the other nodes may have been idle. The averages
+/// would mistake this for skew.
 void Rebalancer::suspendAverages(const Moment& moment)
 {
     if (parameters().balance && node::toleratesSlowNodes(parameters().release)) {
@@ -65,8 +67,8 @@ void Rebalancer::suspendAverages(const Moment& moment)
     }
 }
 
-/// Returns how long new averages must grow before they can move a shard. A few reports are so
-/// small a sample that even load looks skewed.
+/// Returns how long new averages must collect reports before they may cause a move. With only a few
+/// reports, random variation makes even a balanced load look skewed.
 Duration Rebalancer::refillTime() const
 {
     return node::hasChange(parameters().release, "refillsAverages")

@@ -57,7 +57,8 @@ Ownership mergeOwnership(const Partitioning& map, const node::Positions& peers)
     return all;
 }
 
-/// Replaces the map, and keeps only the moves that storage nodes still work on.
+/// Returns the disk writes that rebuild a restored map from the peers' knowledge. Of the changes in
+/// progress, only the moves that storage nodes still work on are kept.
 node::Opening rebuildMap(const Partitioning& map, const node::Positions& peers)
 {
     const auto all = mergeOwnership(map, peers);
@@ -91,8 +92,8 @@ node::Opening rebuildMap(const Partitioning& map, const node::Positions& peers)
         }
     }
     auto version = all.maxEpoch + 1;
-    // The last known owner may have passed a shard on to a node whose restored disk predates that
-    // move.
+    // Grant a shard anew if its owner in the rebuilt map does not have it. For example, the shard
+    // was moved to that node, whose disk was then restored from a backup that predates the move.
     for (const auto& place : all.places) {
         const auto theirs = node::detailOf<Ownership>(peers, place.owner);
         if (theirs && peers.isWhole(place.owner)
@@ -177,7 +178,9 @@ Ownership ownershipKnownTo(const Partitioning& member)
         known.maxShard = std::max(known.maxShard, id);
         if (isLatestCopy(shard)) {
             known.places.push_back({shard.begin, shard.end, id, shard.epoch, self});
-        } else if (shard.to != self) { // otherwise the shard was merged into its neighbour
+        } else if (shard.to != self) {
+            // The shard has moved away. If `to` were this node, the shard would have been merged
+            // into its neighbour instead.
             known.places.push_back({shard.begin, shard.end, id, shard.handed, shard.to});
         }
     }

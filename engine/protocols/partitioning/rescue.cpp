@@ -38,7 +38,8 @@ public:
         return node::Reconciling::ifRestored(arrival, reconcileShards);
     }
 
-    /// The map stores the shards, so the parameters for their initial number and bounds may change.
+    /// Returns the parameters that must not change once data is stored. The initial number and
+    /// bounds of the shards may change, because the map stores the actual shards.
     [[nodiscard]] std::vector<node::FixedParameter>
     fixedParameters(const node::Setup& setup) const override
     {

@@ -18,11 +18,12 @@ constexpr std::uint32_t maxTries = 40;
 constexpr std::uint32_t maxScanTries = 8;
 constexpr std::uint32_t maxDoublings = 4;
 
-/// Other operations back off less, so that they soon find an owner that is back.
+/// Under overload, other operations back off too, but less than scans, so that they soon reach an
+/// owner that has recovered.
 constexpr std::uint32_t maxOverloadDoublings = 2;
 
-/// The min cost of an attempt in bytes, besides its key and values: the response, and a fetch of
-/// the map.
+/// The estimated bytes that each attempt costs in addition to its key and values, for the response
+/// and a fetch of the map.
 constexpr std::uint64_t tryBytes = 64;
 
 constexpr std::size_t usualShards = 8; ///< typical shards per node in a scan
@@ -93,7 +94,8 @@ void Router::route(const Moment& moment, RequestId id, kv::Operation operation, 
         return;
     }
     if (m_asks.contains(id)) {
-        return; // A retry waits for the response to the first attempt.
+        // The client's retry is a duplicate: the response to the pending request answers it too.
+        return;
     }
     auto& ask = addPendingRequest(moment, id);
     ask.operation = std::move(operation);
@@ -203,8 +205,8 @@ void Router::armRetry(const Ask& ask, Out& out) const
             ask.number);
 }
 
-/// Returns true if the request may be sent again now. An owner that is only slow must not get all
-/// its work twice.
+/// Returns true if the request may be resent now. Retries are limited so that an owner that is
+/// merely slow does not get all its requests twice.
 bool Router::admitRetry(const Moment& moment, const Ask& ask)
 {
     const auto* place =
@@ -212,7 +214,8 @@ bool Router::admitRetry(const Moment& moment, const Ask& ask)
     if (place != nullptr) {
         const auto sent = m_repeats.to.find(place->owner);
         if (sent == m_repeats.to.end() || !sent->second.open.contains(ask.number)) {
-            m_repeats.forget(ask.number); // The request need not wait for a former owner.
+            // The key has a new owner, so the retry need not wait for the former owner's backlog.
+            m_repeats.forget(ask.number);
         }
     }
     return m_repeats.admit(ask.number, moment.now, parameters().retry);
@@ -300,8 +303,9 @@ void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, 
     }
     auto& ask = found->second;
     for (const auto& cell : part.cells) {
-        // Another attempt may return the same span as read at a different time. All columns of a
-        // row must be read at the same time.
+        // Accept cells only for spans that are still missing. Two attempts may return the same span
+        // as read at different times, and mixing them could give a row columns from different
+        // times.
         const auto point = m_placement.pointOf(cell.key);
         const bool isMissing = point && std::ranges::any_of(ask.missing, [&](const Span& span) {
                                    return span.contains(*point);

@@ -10,11 +10,11 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 constexpr std::size_t maxRecentPoints = 32; ///< remembered points for each shard
-constexpr std::size_t fewestRecent = 8; ///< min points for a split by load
-constexpr std::size_t maxHeldRequests = 256; ///< operations that wait for shards
+constexpr std::size_t fewestRecent = 8; ///< min recent points needed to split by load
+constexpr std::size_t maxHeldRequests = 256; ///< max requests that wait for an incoming shard
 
-/// The high bits of a report's round number grow with each boot, so that a boot never reuses a
-/// number.
+/// A report's round number counts in this many low bits. The higher bits grow with each boot, so
+/// that a restarted node never reuses a round number.
 constexpr unsigned roundBits = 32;
 
 } // namespace
@@ -40,14 +40,16 @@ void StorageNode::initStore(Out& out)
         return;
     }
     if (parameters().lease != Duration(0)) {
-        // The map service's response to a report from before the crash may arrive now, long after
-        // the lease that it granted has ended. It must not count as the response to a new report.
+        // Start a new range of round numbers. A late response to a report from before the crash
+        // must not be taken for the response to a new report, because the lease that it granted may
+        // have ended long ago.
         commit(BeginAttempt{m_holdings.attempts + 1}, out);
         m_round = m_holdings.attempts << roundBits;
         out.learns(subjects::lease(self()), "newLease");
     }
     if (parameters().cancelsMoves && !m_holdings.incoming.empty()) {
-        // The moves may have been cancelled while this node was down.
+        // Fetch the map, because the incoming moves may have been cancelled while this node was
+        // down.
         out.send(mapService(), AskMap{m_version});
     }
     std::vector<ShardId> frozen;
@@ -59,7 +61,7 @@ void StorageNode::initStore(Out& out)
         }
     }
     for (const auto id : frozen) {
-        // The new owner may have everything or nothing, so restart the handover.
+        // The new owner may or may not have received the frozen shard, so send the shard again.
         const auto& shard = m_holdings.shards.at(id);
         Migration(m_node).beginAttempt(id, shard.handed, shard.to, out);
     }
@@ -289,7 +291,8 @@ void StorageNode::markRejection(const Moment& moment, RequestId request, std::st
         out.infers(request, "");
         return;
     }
-    // The first report after a start is not overdue until the second is sent.
+    // Do not mark the lease as overdue before the second report after a start, because the response
+    // to the first report may still be in flight.
     const auto lease = subjects::lease(self());
     const bool isFirstRound = m_round % (std::uint64_t{1} << roundBits) == 1;
     if (!isFirstRound) {
@@ -330,7 +333,8 @@ void StorageNode::sendReport(const Moment& moment, Out& out)
     m_reportedAt = moment.now;
     if (parameters().lease != Duration(0)) {
         std::erase_if(m_reports, [&](const auto& each) {
-            return each.second + parameters().lease <= moment.now; // its lease would have ended
+            // Forget a report once the lease that its response would grant has ended.
+            return each.second + parameters().lease <= moment.now;
         });
         m_reports[m_round] = moment.now;
     }
@@ -351,8 +355,8 @@ void StorageNode::onMessage(const Moment& moment, NodeId, const Heard& heard, Ou
         out.ends(subjects::lease(self()));
     }
     out.applies("renewsLease");
-    // The lease counts from the report. If it counted from now, a delayed response would let this
-    // node serve after the map service has given its shards away.
+    // The lease starts at the time when the report was sent. If it started on receipt, a delayed
+    // response would let this node serve after the map service has given its shards away.
     m_leaseUntil = std::max(m_leaseUntil, sent->second + parameters().lease);
     m_reports.erase(m_reports.begin(), std::next(sent));
 }
@@ -376,7 +380,8 @@ Point StorageNode::splitPointOf(ShardId id) const
         return {};
     }
     const auto middle = points.begin() + static_cast<std::ptrdiff_t>(points.size() / 2);
-    // A single row cannot be split, no matter how many requests it gets.
+    // Split at the median, or at the next higher point if the median is also the lowest point. A
+    // single row cannot be split, no matter how many requests it gets.
     const auto at = *middle > points.front()
         ? middle
         : std::upper_bound(points.begin(), points.end(), points.front());

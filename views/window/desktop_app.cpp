@@ -35,10 +35,10 @@ namespace {
 volatile std::sig_atomic_t interrupted = 0;
 
 constexpr int interruptPollMs = 250; ///< milliseconds between two checks for Ctrl+C
-constexpr int longestRun = 120'000; ///< the most real time for running a scenario for a picture, in
-                                    ///< milliseconds
-constexpr int longestSettle = 10'000; ///< the most time for all views to draw the end, in
-                                      ///< milliseconds
+/// The longest real time that a scenario may run for a screenshot, in milliseconds.
+constexpr int longestRun = 120'000;
+/// The longest wait for all views to draw the end of the run, in milliseconds.
+constexpr int longestSettle = 10'000;
 constexpr int settleTime = 400; ///< the time for views to redraw, in milliseconds
 
 /// Qt's button texts, so that they are translated even without Qt's own translations.
@@ -129,7 +129,7 @@ void DesktopApp::makeWindow()
     });
     connect(m_window.get(), &MainWindow::textSizeChosen, this, [this](int steps) {
         if (m_window->isPresenting()) {
-            return; // A presentation has the largest size that fits.
+            return; // A presentation already uses the largest size that fits.
         }
         const auto next = m_magnifier.nearestFactor(requestedScale() + steps * UiScaler::step);
         m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
@@ -157,7 +157,8 @@ void DesktopApp::applyScale()
     }
 }
 
-/// Wayland does not tell a window that it is minimised, but there too it is no longer exposed.
+/// Tells the run whether the window is hidden. Wayland does not report that a window is minimised,
+/// so this also checks whether the window is exposed.
 bool DesktopApp::eventFilter(QObject* watched, QEvent* event)
 {
     auto* handle = m_window ? m_window->windowHandle() : nullptr;
@@ -217,7 +218,8 @@ int DesktopApp::run()
     QTimer look;
     connect(&look, &QTimer::timeout, this, [this] {
         if (interrupted != 0) {
-            m_autosave.flush(); // nobody is asked, so the next start offers the work
+            // There is no save prompt after a signal, so the next start offers to recover the work.
+            m_autosave.flush();
             m_window->rememberLayout();
             QCoreApplication::exit(0);
         }
@@ -290,8 +292,8 @@ Result<void> DesktopApp::openForPicture(const QString& file)
 
 void DesktopApp::settleRunForPicture(const QString& file)
 {
-    // Nobody can answer the scenario's questions here, so the first choice is taken. The run then
-    // continues; if it stands still, it has ended.
+    // Nobody can answer the scenario's questions here, so take the first choice, which continues
+    // the run. A run that stops without a question has ended.
     std::size_t answered = 0;
     waitForPicture(longestRun, [this, &answered] {
         const auto snapshot = m_run.session().snapshot();
@@ -307,7 +309,7 @@ void DesktopApp::settleRunForPicture(const QString& file)
     m_run.session().pause();
     waitForPicture(settleTime, [] { return false; });
     waitForPicture(longestSettle, [this] { return m_window->isUpToDate(); });
-    // A log opens at what it has found.
+    // An imported log opens at its findings, so keep that position unless an event was requested.
     if (m_commandLine.at || !LogCommands::needsImport(file)) {
         m_transport.goTo(EventId(m_commandLine.at.value_or(m_run.eventCount())));
         m_window->resetTimelineView();

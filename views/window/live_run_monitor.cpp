@@ -101,7 +101,8 @@ void LiveRunMonitor::reportRecorderStatus()
     }
 }
 
-/// The session knows its invariants, but linearizability is judged for the window.
+/// Makes the flight recorder keep the events around a linearizability violation. The session
+/// handles violated invariants itself, but linearizability is checked on the window's side.
 void LiveRunMonitor::keepIfNotLinearizable()
 {
     auto* watch = dialogs::connect::watchOf(m_run);

@@ -86,7 +86,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
 
 MainWindow::~MainWindow()
 {
-    delete m_page; // while the members are there that hear of it
+    delete m_page; // Delete the page while the members that react to its deletion still exist.
 }
 
 void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
@@ -134,7 +134,8 @@ void MainWindow::connectCommands()
         m_cluster.clear();
         m_stage->setOffered(PanelId::Library, false);
         delete m_page;
-        m_panels->timeline().setFocus(); // a hidden button of the start page would keep the keys
+        // Otherwise a hidden button of the start page would keep the keyboard focus.
+        m_panels->timeline().setFocus();
     });
     connect(files, &FileCommands::openingChanged, this,
             [this, files] { m_panels->controls().status().setOpening(files->isOpening()); });
@@ -204,7 +205,7 @@ void MainWindow::connectRun()
     connect(&m_panels->lesson(), &LessonStage::narratingChanged, this,
             &MainWindow::arrangeForLesson);
 
-    // The banner of a remark goes when an edit has removed its cause.
+    // Hide the banner of a warning when an edit has removed its cause.
     connect(&m_shared.run, &common::run::RunView::changed, this,
             [this, reported = std::string()]() mutable {
                 const auto& remarks = m_shared.run.snapshot().warnings;
@@ -333,7 +334,7 @@ void MainWindow::showTitle()
     }
 }
 
-/// A lesson needs the pictures and the timeline only.
+/// Switches to or from the lesson layout, which shows only the pictures and the timeline.
 void MainWindow::arrangeForLesson(bool telling)
 {
     if (telling) {

@@ -14,13 +14,15 @@ namespace {
 constexpr int maxRecentFiles = 10;
 constexpr int maxRecentQueries = 20;
 
-/// The next window may start in another folder. An empty path stays empty.
+/// Makes a path absolute, because the next start may have another working directory. An empty path
+/// stays empty.
 QString absolutePathOf(const QString& path)
 {
     return path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
 }
 
-/// "lesson/finished/raft/an_election": the same wherever the program is installed.
+/// Returns a key such as "lesson/finished/raft/an_election", which does not depend on where the
+/// program is installed.
 QString finishedKey(const QString& lesson)
 {
     const QFileInfo file(lesson);
@@ -302,7 +304,8 @@ void Settings::setCluster(const dialogs::connect::StartPlan& plan)
 
 int Settings::pace(int byDefault) const
 {
-    // Earlier versions wrote run/pace, also if it was their default, and lacked the fifth place.
+    // Migrate run/pace from earlier versions. They stored it even if it was the default. Their list
+    // also lacked the speed that is now at index 4, so later indexes shift by one.
     constexpr int oldDefault = 5;
     const int old = m_settings.value(QStringLiteral("run/pace"), oldDefault).toInt();
     const int chosen = old == oldDefault ? byDefault : old < 4 ? old : std::min(old, 13) + 1;
@@ -311,7 +314,8 @@ int Settings::pace(int byDefault) const
 
 void Settings::setPace(int pace)
 {
-    // Each frame calls this, and Qt would write and sync the file for an equal value too.
+    // Write only on a change. This runs for each frame, and Qt would write and sync the file even
+    // for an equal value.
     if (m_settings.value(QStringLiteral("run/speed"), -1).toInt() != pace) {
         m_settings.setValue(QStringLiteral("run/speed"), pace);
     }

@@ -9,7 +9,7 @@ namespace lightcone::window {
 
 namespace {
 
-/// Empty if no scenario can repeat the run.
+/// Returns the user's changes as text, or an empty string if no scenario can reproduce the run.
 std::string workOf(const common::run::RunView& run)
 {
     const auto text = run.session().toSessionText({});
@@ -59,16 +59,19 @@ bool UnsavedWork::hasUnsavedWork(const common::run::RunView& run, bool isLesson)
 
 bool UnsavedWork::mayHaveWork(const common::run::RunView& run)
 {
-    return run.session().canUndo() || run.session().canRedo() // an undo can follow a save
-        || run.showsRealNodes() // these have no undo
+    // An undo after a save is also a change.
+    return run.session().canUndo() || run.session().canRedo()
+        || run.showsRealNodes() // real nodes have no undo history
         || run.snapshot().branches.size() > 1 || hasNotes(run);
 }
 
 std::vector<session::Branch> UnsavedWork::unsavedBranches(const common::run::RunView& run) const
 {
     const auto& snapshot = run.snapshot();
-    // Programs that only ran their scenario can run it again.
-    const bool mayHaveActs = run.session().canUndo() || run.showsRealNodes(); // these have no undo
+    // If programs have only run their scenario, new events are not unsaved work, because the
+    // scenario can be run again.
+    // Real nodes have no undo history, so they may always have acts.
+    const bool mayHaveActs = run.session().canUndo() || run.showsRealNodes();
     const bool onlyRan = run.abilities().grow && run.abilities().writeScenario
         && snapshot.branches.size() == 1 && (!mayHaveActs || workOf(run) == m_work);
     auto unsaved = snapshot.branches;

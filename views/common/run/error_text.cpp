@@ -15,8 +15,8 @@ QString errorText(const Error& error, const std::string& protocol)
     if (const auto message = phrases->find(error.message)) {
         translated.message = *message;
     } else if (!error.file.empty()) {
-        return ProtocolTranslations::text(protocol,
-                                          error.text()); // a template may include the file's name
+        // A translation template may include the file name, so the whole error text is translated.
+        return ProtocolTranslations::text(protocol, error.text());
     }
     if (!error.file.empty() || (error.line == 0 && error.column == 0)) {
         return q(translated.text());

@@ -26,7 +26,8 @@ QString name(const trace::RunInfo& about, NodeId node)
     return node ? q(about.nameOf(node)) : QString();
 }
 
-/// Whether the event's text is natural language. The text of an act or an expectation is code.
+/// Returns true if events of this kind contain natural language. In contrast, the text of an act or
+/// an expectation is scenario code.
 bool hasProtocolText(Kind kind)
 {
     return kind == Kind::Note || kind == Kind::Violation || kind == Kind::Ask || kind == Kind::Gap;
@@ -222,7 +223,7 @@ QString EventFormatter::messageLabel(const trace::Trace& trace, EventId id)
     if (isMessage(kind)) {
         parts << q(render::labelOf(trace, id, vocabulary).text);
     }
-    // The label of a refusal has its reason already.
+    // The label of a sent refusal already includes the reason, so Send events are skipped.
     if (const auto reason = kind == Kind::Send ? std::nullopt : render::reasonOf(trace, id)) {
         parts << q(render::textOf(*reason, vocabulary));
     }

@@ -105,7 +105,8 @@ private:
     TextCheck m_check;
 };
 
-/// Runs and deletes the dialog. The parent, and the dialog with it, may be deleted meanwhile.
+/// Runs and deletes the dialog. Returns the entered text, or an empty string if the user cancels.
+/// The dialog may be deleted together with its parent while it runs.
 QString acceptedText(const QPointer<QInputDialog>& dialog, const QString& title,
                      const QString& label)
 {

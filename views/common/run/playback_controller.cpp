@@ -70,7 +70,7 @@ PlaybackController::PlaybackController(theme::Cursor& cursor, RunView& run, QObj
     });
     // After an act, the user wants to see its result at the end of the run.
     connect(&run, &RunView::actAccepted, this, [this] { m_acted = true; });
-    // After an edit, the cursor stays at the fault instead.
+    // After an edit of a past fault, the cursor stays at that fault instead of moving to the end.
     connect(&run.pastFaults(), &PastFaultEditor::started, this, [this] {
         m_acted = false;
         pause();
@@ -274,10 +274,12 @@ void PlaybackController::pause()
     emit changed();
 }
 
-// Moves the cursor through the recorded part. At its end the engine takes over.
+// Advances the cursor through the events that are already recorded. When the cursor reaches the
+// last event, the engine continues the run.
 void PlaybackController::tick()
 {
-    if (m_cursor.followsEnd()) { // the user has left the selected step
+    // The cursor follows the end again once the user has deselected the step.
+    if (m_cursor.followsEnd()) {
         return goToEnd();
     }
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
@@ -356,7 +358,7 @@ void PlaybackController::stepForward()
     }
 }
 
-/// A step of the engine can be invisible, as a disk sync is. Then another one follows.
+/// Runs another engine step if the last step had no visible effect, as with a disk sync.
 void PlaybackController::continueStep()
 {
     constexpr int maxInvisibleSteps = 100;

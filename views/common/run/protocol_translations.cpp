@@ -30,7 +30,8 @@ TranslationCache& translationCache()
     return read;
 }
 
-/// A protocol's id can come from anybody's file, and must not lead out of the folder.
+/// Returns true if the protocol id is safe to use as a folder name. The id can come from an
+/// untrusted file, and must not escape the translations folder, for example with "../".
 bool isFolderName(const std::string& protocol)
 {
     return std::ranges::all_of(protocol, [](char c) {

@@ -22,14 +22,14 @@
 namespace lightcone::common::run {
 namespace {
 
-// The times between two frames, in milliseconds. They grow while the run rests.
-constexpr int movingInterval = 16; ///< for steps and drags
-constexpr int hurryingInterval = 66; ///< no message can be followed at this pace
+// The intervals between two frames, in milliseconds. The interval grows while the run is idle.
+constexpr int movingInterval = 16; ///< used while the user steps or drags
+constexpr int hurryingInterval = 66; ///< used when playback is too fast to follow messages
 constexpr int seldomInterval = 500;
 constexpr int hiddenInterval = 1000;
 
-/// Freeing a million events takes 100 ms, so another thread does it. Only for simulations: the
-/// processes and connections of other runs must end at once.
+/// Frees a long run on another thread, because freeing a million events takes 100 ms. This applies
+/// only to simulations. Other runs own processes and connections, which must end immediately.
 template <class... Parts>
 void freeElsewhere(QObject& owner, session::Snapshot snapshot, Parts... parts)
 {
@@ -67,7 +67,7 @@ RunView::RunView(QObject* parent)
 
 RunView::~RunView()
 {
-    // Ends the session's callbacks, which post to this object, before its members are destroyed.
+    // The session's callbacks post to this object, so stop them before the members are destroyed.
     delete findChild<QThreadPool*>();
     m_stepper.reset();
     m_perspective.reset();
@@ -109,7 +109,7 @@ void RunView::open(std::unique_ptr<session::Session> session)
         m_timer.start(movingInterval);
     }
     setShownTrace(std::move(next), true);
-    // Only now the views have let go of the old run.
+    // The views reference the old run until setShownTrace() returns, so it is freed only here.
     freeElsewhere(*this, std::move(oldSnapshot), std::move(oldSession), std::move(oldDesk),
                   std::move(oldStoryWorker), std::move(oldShown));
     emit changed();
@@ -133,14 +133,16 @@ void RunView::setShownTrace(ShownTrace next, bool anotherRun)
     }
     clampCursor();
     m_shown.stateEvent = m_cursor.event();
-    // Followed logs get a new trace several times a second, and their states are cheap.
+    // A run that follows logs gets a new trace several times a second. Its states are cheap to
+    // compute, so the state is computed here instead of being requested asynchronously.
     if (showsRealNodes() && trace() && trace::capabilitiesOf(trace()->about()).readsLines) {
         m_shown.state = std::make_shared<const trace::ClusterState>(m_snapshot.branch().states->at(
             m_cursor.followsEnd() ? EventId(eventCount()) : m_shown.stateEvent));
     }
     const bool restaged = m_staged->update();
     {
-        // A view may move the cursor now. The others hear of it when all have started over.
+        // A view may move the cursor while it handles these signals. The cursor's signals are
+        // blocked, so that the other views are notified only after all views have been reset.
         const QSignalBlocker later(m_cursor);
         if (anotherRun) {
             emit opened();
@@ -158,7 +160,8 @@ void RunView::setShownTrace(ShownTrace next, bool anotherRun)
     sendStateRequest();
 }
 
-/// After an edit, or its undo, the number of the cursor's event can mean another time.
+/// Keeps the cursor at the same time when the trace is replaced. After an edit or its undo, the
+/// cursor's event number can refer to an event at another time.
 void RunView::keepCursorTime(const session::Branch& next)
 {
     const auto event = m_cursor.m_event;
@@ -170,7 +173,8 @@ void RunView::keepCursorTime(const session::Branch& next)
     }
 }
 
-/// The cursor keeps its event's number if the trace has it. Otherwise it goes to the end.
+/// Keeps the cursor on its event number if the trace is long enough. Otherwise moves the cursor to
+/// the end.
 void RunView::clampCursor()
 {
     const auto event = m_cursor.m_event;
@@ -252,7 +256,7 @@ void RunView::poll()
     applySnapshot();
 }
 
-/// Shows the current branch's newest part, as far as it may be seen.
+/// Shows the current branch of the latest snapshot, up to the limit that hideAfter() has set.
 void RunView::applySnapshot()
 {
     const auto& branch = m_snapshot.branch();
@@ -266,8 +270,9 @@ void RunView::applySnapshot()
         if (branch.trace == trace() && state() && state()->event.value <= events) {
             next.state = state();
         }
-        // Another scenario has other nodes and texts. Real nodes can get more members, and their
-        // polls have other states than their steps.
+        // Decide whether the views must treat the new trace as another run. A different scenario
+        // has different nodes and texts. A real cluster can gain members, and its polled states
+        // differ from the states of its replayed steps.
         const auto isPolled = [](const trace::TracePtr& each) {
             return each && !trace::capabilitiesOf(each->about()).seesRequests;
         };
@@ -276,7 +281,8 @@ void RunView::applySnapshot()
         const bool otherMembers = trace() && branch.trace
             && branch.trace->about().members.size() != trace()->about().members.size();
         auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
-        // Late inputs give the events of a live run other numbers.
+        // When inputs arrive late, the trace of a live run is rebuilt and its events are
+        // renumbered.
         const bool isRebuilt = sameStory && trace() && branch.trace && branch.trace != trace()
             && !branch.abilities.fork
             && trace::capabilitiesOf(branch.trace->about()).seesStart
@@ -379,7 +385,8 @@ void RunView::requestBeforeState(EventId event)
     sendStateRequest();
 }
 
-// Asks for one state at a time, because the session drops an older request for a newer one.
+// Requests one state at a time, because the session drops a pending request when a newer request
+// arrives.
 void RunView::sendStateRequest()
 {
     const bool mine = !m_shown.haveState || !m_shown.haveBefore;
@@ -400,10 +407,12 @@ void RunView::sendStateRequest()
                 this,
                 [this, mine, compares, event, generation, state = std::move(state)] {
                     if (!m_snapshot.running && generation == m_generation) {
-                        poll(); // after an undo, the answer may be about another trace already
+                        // After an undo, the returned state may already belong to another trace.
+                        poll();
                     }
                     if (generation == m_generation) {
-                        // A state for comparison is older, and must not stand in for a new state().
+                        // A state that was requested for comparison belongs to an earlier event.
+                        // Discard it if the view now waits for a new state().
                         receiveState(mine, event, compares && !m_shown.haveState ? nullptr : state);
                     }
                 },
@@ -422,7 +431,7 @@ void RunView::receiveState(bool mine, EventId event, const session::StatePtr& st
 {
     m_awaitsState = false;
     if (!state) {
-        return; // a newer request replaced it; the next tick asks again
+        return; // A newer request has replaced this one. The next tick repeats the request.
     }
     if (!mine) {
         const auto fetch = std::move(m_fetches.front());
@@ -450,7 +459,8 @@ std::optional<std::string> RunView::whyCannotAct(const std::string& line, EventI
         allowed != nullptr && !allowed->listedLineOf(line)) {
         return session::notAllowedInPuzzle;
     }
-    // The session judges a line by the nodes' newest state.
+    // The session validates a line against the newest state of the nodes, which does not apply to
+    // an act in the past. In that case, "heal" is checked instead, because it names no node.
     return m_session->whyNot(at.value < m_shown.events ? "heal" : line);
 }
 

@@ -16,7 +16,8 @@ std::vector<EventId> stopsOfEpisode(const explain::episodes::Episode& episode,
 {
     std::set stops{focusOf(episode, trace).event};
     if (episode.is(explain::episodes::EpisodeType::Request) && !episode.dropped) {
-        stops.insert(episode.event); // it precedes the request's first message
+        // This event precedes the request's first message, so the diagram rows do not include it.
+        stops.insert(episode.event);
     }
     for (const auto& row : diagram.rows) {
         if (row.kind != render::SequenceDiagram::Row::Kind::Wait) {
@@ -27,7 +28,7 @@ std::vector<EventId> stopsOfEpisode(const explain::episodes::Episode& episode,
     return {stops.begin(), stops.end()};
 }
 
-/// Halfway from the incident's last fault to the recovery that follows it.
+/// Returns the time halfway between the incident's last fault and the following recovery.
 Instant instantUnderFaults(const explain::incidents::Incident& incident)
 {
     TimeRange span{incident.begins, incident.range.to};
@@ -41,7 +42,8 @@ Instant instantUnderFaults(const explain::incidents::Incident& incident)
     return span.from + (span.to - span.from) / 2;
 }
 
-/// A request can take effect after its client has given up.
+/// Returns true if newer events may have changed the request's outcome. A request can still take
+/// effect after its client has timed out.
 bool mayHaveGoneOn(const explain::episodes::RequestExplanation& story, const RunView& run)
 {
     const auto read = story.diagramEvents.last;
@@ -267,7 +269,8 @@ void Selection::resetFigure()
     }
 }
 
-/// Its figure stands still while the run plays, so that people can read it.
+/// Updates the selected episode from the episode log. Its figure is rebuilt only while the run is
+/// paused, so that the user can read it.
 void Selection::followEpisode()
 {
     for (const auto& each : m_run.episodeLog()->episodes) {
@@ -327,7 +330,8 @@ void Selection::updateFromRun()
             m_range.reset();
             m_incident = {};
         }
-        // The requests around it say more if it has no messages, or if it contradicts them.
+        // Show the request in isolation, unless the surrounding requests are more informative. That
+        // is the case if the request has no messages, or if it violates linearizability.
         const auto& checked = m_run.linearizability();
         m_isIsolated = !m_request->shown.nodes.empty()
             && !(checked && checked->linearization
@@ -397,7 +401,7 @@ EventId Selection::stepTarget(bool forward) const
     if (!m_isIsolated) {
         return {};
     }
-    // Steps lead out of an episode at its ends.
+    // Stepping past the first or last stop leaves an episode, but stays within a request.
     const auto event = m_run.cursor().event();
     if (!forward) {
         const auto next = std::ranges::lower_bound(m_stops, event);

@@ -1,4 +1,4 @@
-// The selection in a saved session.
+// Saves the selection in a session file, and restores it.
 
 #include "engine/analysis/requests/requests.h"
 #include "engine/explain/incidents/incident.h"
@@ -9,7 +9,8 @@
 namespace lightcone::common::run {
 namespace {
 
-/// Episodes of one kind can begin at the same instant on different nodes.
+/// Returns the name under which an episode is saved. The name includes the node, because episodes
+/// of one kind can begin at the same instant on different nodes.
 std::string savedNameOf(const explain::episodes::Episode& episode, const trace::RunInfo& about)
 {
     return episode.name() + (episode.nodes.empty() ? "" : " " + about.nameOf(episode.nodes[0]));

@@ -22,7 +22,8 @@ void StagedRun::setTranslate(scenario::parser::StageDirector::Translate translat
 void StagedRun::setNarrating(bool telling, bool finished)
 {
     m_narrating = telling;
-    // The lines after the last text may change only the gauges, which are no part of the staging.
+    // The scenario lines after a lesson's last text may change only the gauges. update() misses
+    // such a change, because the gauges are not part of the staging.
     const bool hasFinishedChanged = std::exchange(m_finished, finished) != finished;
     if (update() || (hasFinishedChanged && m_run.staging())) {
         emit m_run.stagingChanged();

@@ -8,7 +8,8 @@
 namespace lightcone::common::theme {
 namespace {
 
-/// A timeline has lines beyond the range of an int.
+/// Bounds are clipped to this rectangle, because a timeline can have coordinates that overflow an
+/// int.
 constexpr QRectF anyScreen(0, 0, 32000, 32000);
 
 QRectF widened(const QRectF& box, double by)
@@ -52,7 +53,8 @@ struct ShapeBounds
     }
     QRectF operator()(const render::TextItem& text) const
     {
-        // Measuring would cost what this saves. A glyph is at most 1.1 em wide for each byte.
+        // Estimate the width, because measuring the text would cost as much as the partial repaint
+        // saves. A glyph is at most 1.1 em wide per byte.
         const double width = 1.1 * text.size * static_cast<double>(text.text.size());
         const double left = text.align == render::Align::Left ? 0
             : text.align == render::Align::Centre             ? width / 2
@@ -69,7 +71,7 @@ struct ShapeBounds
 
 QRect boundsOf(const render::Shape& shape)
 {
-    constexpr double antialiasing = 2; // and rounding to whole pixels
+    constexpr double antialiasing = 2; // a margin for antialiasing and pixel rounding
     return widened(std::visit(ShapeBounds{}, shape), antialiasing)
         .intersected(anyScreen)
         .toAlignedRect();
@@ -77,12 +79,13 @@ QRect boundsOf(const render::Shape& shape)
 
 QRegion damageBetween(const render::Drawing& before, const render::Drawing& after)
 {
-    constexpr std::ptrdiff_t maxChanges = 128; // beyond it, clipping costs more than it saves
+    // With more changed items than this, clipping costs more than a full repaint.
+    constexpr std::ptrdiff_t maxChanges = 128;
     const auto all = anyScreen.toRect();
     if (before.width != after.width || before.height != after.height) {
         return all;
     }
-    // Equal items are matched in their order, because the order decides what covers what.
+    // Equal items are matched in drawing order, because that order decides which item is on top.
     std::vector<QRect> changed;
     auto old = before.items.begin();
     const auto dropUpTo = [&](auto end) {

@@ -47,7 +47,7 @@ QPointF toQt(Point point)
     return {point.x, point.y};
 }
 
-/// Whether cached images may replace shapes; false for vector output.
+/// Returns true for raster output, where cached images may replace shapes.
 bool onPixels(const QPainter& painter)
 {
     return painter.paintEngine()->type() == QPaintEngine::Raster;
@@ -84,9 +84,9 @@ bool liesIn(const QRegion* region, const DrawingItem& item)
     return region == nullptr || region->intersects(boundsOf(item.shape));
 }
 
-/// Runs the work on a thread of Qt's pool and waits. On other threads, Qt would split every large
-/// translucent or antialiased shape over that pool, which takes several times as long as filling
-/// it.
+/// Runs `work` on a thread of Qt's global pool, and waits for it. On any other thread, Qt would
+/// split each large translucent or antialiased shape across that pool. Splitting takes several
+/// times as long as filling the shape directly.
 void onPool(const std::function<void()>& work)
 {
     auto& pool = *QThreadPool::globalInstance();
@@ -215,7 +215,7 @@ void Painter::paintLines(QPainter& painter, const Drawing& drawing, std::size_t 
     struct Batch
     {
         QVector<QLineF> lines;
-        QVector<QPointF> heads; ///< three corners for each
+        QVector<QPointF> heads; ///< three corners per arrowhead
     };
     std::map<LineStyleKey, Batch> batches;
     for (auto i = from; i < to; ++i) {
@@ -267,8 +267,9 @@ void Painter::paint(QPainter& painter, const RectItem& rect, double opacity)
     }
 }
 
-/// Antialiasing a large rounded box is slow. So the smallest box with these corners is drawn once,
-/// and its middle row and column are stretched. Returns false for a box that this does not suit.
+/// Paints a rounded box as a nine-slice image, because antialiasing a large rounded box is slow.
+/// The smallest box with the same corners is drawn once, and its middle row and column are
+/// stretched. Returns false if the box cannot be painted this way.
 bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opacity)
 {
     constexpr std::size_t maxBoxes = 512;
@@ -290,7 +291,8 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
     }
     const auto fill = colorOf(rect.fill.color, rect.filled ? rect.fill.opacity * opacity : 0);
     if (m_boxes.size() > maxBoxes) {
-        m_boxes.clear(); // boxes that fade have many looks
+        // A fading box adds a cache entry for each opacity, so the cache must be bounded.
+        m_boxes.clear();
     }
     auto& box =
         m_boxes[{fill.rgba(), colorOf(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),
@@ -365,7 +367,8 @@ void Painter::paint(QPainter& painter, const EllipseItem& ellipse, double opacit
         on.setRenderHint(QPainter::Antialiasing);
         draw(on, {extent, extent});
     }
-    // Images at whole pixels are copied; at fractions they are resampled, which is much slower.
+    // Qt copies an image at a whole-pixel position, but resamples it at a fractional position,
+    // which is much slower.
     const auto whole = [&](double place) { return std::round(place * ratio) / ratio; };
     painter.drawImage(QPointF(whole(ellipse.centre.x - extent), whole(ellipse.centre.y - extent)),
                       disc);

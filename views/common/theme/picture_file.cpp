@@ -53,7 +53,7 @@ Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& pai
     if (!painter.end()) {
         return cannotDraw(path);
     }
-    // Viewers choose the glyphs themselves and would join "==" to one sign.
+    // Disable ligatures. SVG viewers choose the glyphs themselves, and would merge "==" into one.
     auto text = picture.data();
     text.replace(text.indexOf("<svg "), 5, "<svg style=\"font-variant-ligatures:none\" ");
     return write(path, text);

@@ -21,8 +21,9 @@ namespace {
 
 using render::ColorRole;
 
-/// Qt guesses whether a label's text is HTML, also in its own dialogs. People's text stays text, so
-/// a label shows HTML only if it asks for that. Tooltips have plainTooltip().
+/// Makes plain text the default for labels. Qt otherwise guesses whether a label's text is HTML,
+/// also in its own dialogs, and could interpret user-supplied text as markup. Tooltips use
+/// plainTooltip() instead.
 class PlainLabelStyle final : public QProxyStyle
 {
 public:
@@ -52,7 +53,8 @@ QByteArray resource(const QString& path)
     return file.readAll();
 }
 
-/// The archive brings its fonts along. Returns those of the system too.
+/// Loads the fonts that are bundled with the release archive. Returns all font families, including
+/// those of the system.
 QStringList loadFontFamilies()
 {
     const QDir folder(QCoreApplication::applicationDirPath()
@@ -75,7 +77,8 @@ QStringList present(const QStringList& requested, const QString& otherwise)
     return found << otherwise;
 }
 
-// Qt assumes 96 dots per inch by default, and accepts fractional sizes only in points.
+// Converts pixels to points, because Qt accepts fractional font sizes only in points. Qt assumes 96
+// dots per inch by default.
 double pointsOf(double pixels)
 {
     const auto* screen = QGuiApplication::primaryScreen();
@@ -167,8 +170,9 @@ QFont Theme::font(Typeface face, double pixels) const
     font.setPointSizeF(pointsOf(pixels));
     font.setWeight(face == Typeface::UiBold ? QFont::DemiBold : QFont::Normal);
     font.setHintingPreference(QFont::PreferNoHinting);
-    // Ligatures merge "==", "<=" and "->" into one glyph, which hides what to type. Scenario lines
-    // also appear in menus, hints and messages. Only large text is never code.
+    // Ligatures merge "==", "<=" and "->" into one glyph, which hides what the user must type.
+    // Scenario lines also appear in menus, hints and messages, so only large text keeps its
+    // ligatures.
     if (face == Typeface::Data || pixels <= FontSize::body) {
         font.setStyleStrategy(QFont::PreferNoShaping);
     }
@@ -264,8 +268,8 @@ void Theme::restyleApplication()
     if (m_application == nullptr) {
         return;
     }
-    // Qt replaces one style sheet by another six times as slowly: it restyles each widget once for
-    // each of its ancestors.
+    // Clear the old style sheet first. Replacing it directly is six times slower, because Qt then
+    // restyles each widget once for each of its ancestors.
     m_application->setStyleSheet({});
     QApplication::setFont(font(Typeface::Ui, FontSize::body));
     QApplication::setPalette(qtPalette());
@@ -291,8 +295,8 @@ struct FontMeasure::FontCache
     struct CachedFont
     {
         QFontMetricsF metrics;
-        std::unordered_map<std::string, double> widths{}; ///< pictures use the same words
-                                                          ///< repeatedly
+        /// Text widths are cached, because pictures measure the same words repeatedly.
+        std::unordered_map<std::string, double> widths{};
     };
     static constexpr std::size_t maxCachedWidths = 4096;
     std::map<std::pair<Typeface, double>, CachedFont> faces;

@@ -94,7 +94,7 @@ void LiveNodesView::refresh()
     m_list->setVisible(m_model.rowCount() != 0);
 }
 
-/// Only a real system and followed logs have some.
+/// Returns the notes on the run. Only a real system and followed logs have notes.
 QStringList LiveNodesView::notes() const
 {
     const auto& trace = m_run.trace();
@@ -104,7 +104,8 @@ QStringList LiveNodesView::notes() const
     const auto& about = trace->about();
     if (trace::capabilitiesOf(about).proxiesLinks) {
         QStringList lines{common::run::SystemFormatter::cutDescription(about)};
-        for (const auto& remark : m_run.snapshot().warnings) { // it counts the other bytes
+        // The warnings report the traffic that could not be decoded.
+        for (const auto& remark : m_run.snapshot().warnings) {
             lines << common::run::EventFormatter::protocolText(about, remark.text);
         }
         return lines.size() > 1 ? lines : lines << tr("All traffic on the links was decoded.");
@@ -113,7 +114,7 @@ QStringList LiveNodesView::notes() const
     if (!areLogs && trace::capabilitiesOf(about).seesRequests) {
         return {};
     }
-    constexpr qsizetype maxReasons = 3; // the others are in the rows' tips
+    constexpr qsizetype maxReasons = 3; // further reasons are in the rows' tooltips
     QStringList lines;
     for (const auto& node : m_run.snapshot().nodes) {
         if (!node.why.empty() && lines.size() < maxReasons) {

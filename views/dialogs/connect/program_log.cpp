@@ -14,7 +14,7 @@ namespace lightcone::dialogs::connect {
 
 namespace {
 
-/// A row of the text is a line of the log, whatever that holds.
+/// Replaces unprintable characters with spaces, so that each log line takes exactly one row.
 QString rowOfProgram(const std::string& line)
 {
     auto row = q(line);
@@ -113,7 +113,7 @@ void ProgramLog::listNodes()
     }
 }
 
-/// The text scrolls on only if its end was in view.
+/// Appends the program's new output. The view scrolls only if it was already at the end.
 void ProgramLog::appendNewLines()
 {
     // A hidden editor would later scroll to the end of its last line. showEvent() catches up.

@@ -36,7 +36,7 @@ bool hasFiles(const QString& directory)
     return QDir(directory).exists() && !QDir(directory).isEmpty();
 }
 
-/// Whether the directory is free, or has the cluster that is wanted.
+/// Returns true if the directory is empty, or already contains the requested cluster.
 bool suits(const QString& directory, const StartPlan& requested)
 {
     const auto held = clusterIn(directory);
@@ -47,7 +47,9 @@ bool suits(const QString& directory, const StartPlan& requested)
         && (held->nodes == 0 || held->nodes == requested.nodes);
 }
 
-/// "cluster-paxos-5" beside "cluster", or beside a directory that was named in this way.
+/// Returns the directory for the requested cluster. If `home` holds a different cluster, the name
+/// of a sibling is derived from it: for example, "cluster-paxos-5" next to "cluster". A suffix from
+/// an earlier derivation is removed first.
 QString directoryFor(const QString& home, const StartPlan& requested)
 {
     const auto held = clusterIn(home);

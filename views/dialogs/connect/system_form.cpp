@@ -47,7 +47,7 @@ SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last
     const auto& card = *m_offer.card;
     setObjectName(q(card.id));
     auto& form = *FormFields::makeForm(*this);
-    auto mnemonics = QStringLiteral("MS"); // More settings, Start
+    auto mnemonics = QStringLiteral("MS"); // reserved for "More settings" and "Start"
     QStringList others;
     QStringList help;
     for (const auto& parameter : card.parameters) {
@@ -106,7 +106,8 @@ QString SystemForm::clusterLine() const
 
 QWidget* SystemForm::fieldCausing(const Error& error) const
 {
-    // Plans with the counts alone. The `omitted` count has its default value.
+    // Returns true if the error also occurs in a plan that sets only the counts. The `omitted`
+    // count keeps its default value.
     const auto reproducesWithout = [&](const QSpinBox* omitted) {
         auto line = QStringLiteral("cluster ") + objectName();
         for (const auto* box : m_counts) {

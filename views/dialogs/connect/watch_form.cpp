@@ -38,7 +38,8 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSetti
         FormFields::addTextField(form, tr("&Addresses"), q(m_system.example), "endpoints");
     m_user = FormFields::addTextField(form, tr("Us&er"), {}, "user");
     m_password = FormFields::addTextField(form, tr("&Password"), tr("not saved"), "password");
-    auto mnemonics = QStringLiteral("AEPICKRMN"); // of the other fields, and Connect
+    // These letters are already used by the other fields and by the Connect button.
+    auto mnemonics = QStringLiteral("AEPICKRMN");
     const auto ownField = [&](const real::systems::WatchableSystem::Field& field,
                               const char* name) {
         const auto title = FormFields::mnemonicTitle(m_system.id, field.title, mnemonics);
@@ -78,7 +79,8 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSetti
 void WatchForm::loadSettings(const WatchFormSettings& last)
 {
     const auto& given = m_system.fromEnvironment;
-    // The files and the user of one cluster are of no use for another.
+    // If the environment names a cluster, ignore the saved files and user name, which may belong to
+    // another cluster.
     const bool isAnother = !given.addresses.empty();
     const auto fill = [&](QLineEdit* field, const std::string& now, const QString& before) {
         field->setText(now.empty() && !isAnother ? before : q(now));
@@ -106,7 +108,7 @@ real::systems::WatchPlan WatchForm::plan() const
                                   text(m_certificate), text(m_key)};
     plan.serverName = text(m_serverName);
     plan.credentials = {text(m_user), m_password->text().toStdString()};
-    // People also write "user:password", as for etcdctl.
+    // Also accept "user:password" in the user field, as etcdctl does.
     if (const auto colon = plan.credentials.user.find(':'); colon != std::string::npos) {
         if (plan.credentials.password.empty()) {
             plan.credentials.password = plan.credentials.user.substr(colon + 1);

@@ -19,7 +19,8 @@ QString askSavePath(QWidget* parent, const QString& title, const QString& sugges
     if (path.isEmpty() || !QFileInfo(path).suffix().isEmpty()) {
         return path;
     }
-    // Qt would add its default suffix only after the desktop's dialog has looked for such a file.
+    // Add the suffix and confirm overwriting here. Qt would add its default suffix only after the
+    // native dialog has checked whether the file exists.
     const auto chosen = dialog.selectedNameFilter();
     const auto kind = chosen.contains(u"*.") ? chosen : dialog.nameFilters().constFirst();
     path += u'.' + kind.section(u'.', -1).chopped(1);

@@ -91,7 +91,7 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     connect(&m_tick, &QTimer::timeout, this,
             [this] { m_progress->setValue(qRound(1000 * m_runningJob->progressFraction())); });
     connect(m_offerList, &QListWidget::currentRowChanged, this, &ExportDialog::showOffer);
-    // A click below the list would take the mark from the chosen offer.
+    // A click below the last row clears the selection, so select the chosen offer again.
     connect(
         m_offerList, &QListWidget::itemSelectionChanged, this,
         [this] {
@@ -102,7 +102,7 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
         Qt::QueuedConnection);
     connect(&run, &common::run::RunView::selectionChanged, m_preview, &ExportPreview::invalidate);
     connect(&run, &common::run::RunView::opened, this,
-            &QWidget::close); // the offers were for another run
+            &QWidget::close); // The offers belong to the previous run, so the dialog closes.
     addOffers(std::move(offers));
 }
 
@@ -190,11 +190,12 @@ void ExportDialog::showAllOffers(bool all)
     const auto others = std::ssize(m_offers) - listed;
     m_showsAllOffers = all;
     for (int row = 0; row < m_offerList->count(); ++row) {
-        const auto index = m_offerList->item(row)->data(Qt::UserRole); // a heading has none
+        // Headings have no offer index.
+        const auto index = m_offerList->item(row)->data(Qt::UserRole);
         m_offerList->setRowHidden(row,
                                   !all && !(index.isValid() && m_offers[index.toUInt()].isCommon));
     }
-    // The short list ends above the button.
+    // Limit the height of the short list, so that the "More exports" button follows directly.
     m_offerList->setMaximumHeight(all ? QWIDGETSIZE_MAX
                                       : static_cast<int>(listed) * offerHeight + Space::medium);
     if (all && m_moreOffers->hasFocus()) {
@@ -347,7 +348,8 @@ void ExportDialog::write()
         return;
     }
     if (const auto writeNow = selectedOffer().write) {
-        const QPointer alive(this); // a long write lets the window work
+        // A long write processes events, so this dialog may be deleted meanwhile.
+        const QPointer alive(this);
         if (const auto result = writeNow(path); alive) {
             finish(result, path);
         }

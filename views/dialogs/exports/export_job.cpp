@@ -17,7 +17,7 @@ ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme, dou
     return [job = std::move(job), painter = std::make_shared<common::theme::Painter>(theme),
             width](const Progress& progress) {
         constexpr std::size_t maxPages = 6;
-        constexpr double maxHeight = 30'000; // Qt paints no larger image
+        constexpr double maxHeight = 30'000; // Qt cannot paint a larger image
         auto product = job(progress);
         if (!product || product->pages.empty() || progress.cancelled()) {
             return product;
@@ -35,7 +35,7 @@ ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme, dou
             all.width = std::max(all.width * maxHeight / all.height, 1.0);
             all.height = maxHeight;
         }
-        // Qt takes no pixel ratio below 1.
+        // Qt does not accept a pixel ratio below 1, so a smaller preview is scaled down afterwards.
         const double factor = std::min(
             {2.0, width / std::max(all.width, 1.0), maxHeight / std::max(all.height, 1.0)});
         product->image = painter->renderImage(all, std::max(factor, 1.0));

@@ -1,4 +1,4 @@
-// The offers of requests and episodes.
+// The export offers for figures of requests and episodes.
 
 #include "engine/explain/episodes/figure/provenance.h"
 #include "engine/explain/incidents/figure/outline_figures.h"
@@ -12,7 +12,7 @@ namespace {
 
 using FigureList = std::vector<explain::episodes::Figure>;
 
-/// What a job keeps of the open run.
+/// The data of the open run that an export job needs, captured when the job is created.
 struct RunCapture
 {
     explicit RunCapture(common::run::RunView& run)
@@ -109,7 +109,8 @@ std::optional<ExportOffer> ExportOfferFactory::selectionOffer() const
     } else if (const auto* incident = m_run.selection().incident()) {
         find = [shown = *incident, log = m_run.episodeLog()](RunCapture run,
                                                              const Progress& progress) {
-            // The incident's values and episode numbers are those of the log that the window shows.
+            // The incident's values and episode numbers refer to the episode log that the window
+            // shows, so the run is read only as far as that log.
             run.last = log->last;
             run.now = log->now;
             const auto builder = run.read(progress);

@@ -1,4 +1,4 @@
-// The offers of views and of data.
+// The export offers for views and for data.
 
 #include "views/dialogs/exports/offers.h"
 
@@ -16,7 +16,7 @@ namespace {
 
 using EventPredicate = std::function<bool(EventId, const trace::Event&)>;
 
-/// Whether an event matches the query; an empty function for an empty query.
+/// Returns a predicate that tests events against the query. An empty query gives an empty function.
 Result<EventPredicate> predicateOf(const std::string& text, const trace::TracePtr& trace)
 {
     if (text.empty()) {

@@ -1,4 +1,4 @@
-// The offers that the module `web` writes.
+// The export offers that the `web` module implements.
 
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/exercises.h"
@@ -16,7 +16,8 @@ namespace {
 
 enum class WebExportKind : std::uint8_t { Playable, Page, Report, Slides, Stage, Slide };
 
-/// A lesson is passed on as its author wrote it, and any other run with what was done to it.
+/// Prepares the source for an interactive page. A lesson is exported as its author wrote it. Any
+/// other run is exported together with the user's acts.
 void makePlayable(web::ExportSource& source, common::run::RunView& run)
 {
     source.play = source.wholeLesson = true;
@@ -114,7 +115,7 @@ std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resour
     }
     const auto prepare = [*this, resources, file](WebExportKind what,
                                                   const ExportOptions& choice) -> ExportJob {
-        // The window has no browser, so the preview of a page shows its pictures.
+        // The window has no browser engine, so the preview of a web page shows only its pictures.
         if (choice.path.empty() && what == WebExportKind::Report) {
             return allEpisodesOffer().prepare(choice);
         }

@@ -12,7 +12,8 @@ namespace lightcone::dialogs::general {
 
 namespace {
 
-/// Window managers tell the height of their title bar only after a window has appeared.
+/// An estimate, because window managers report the height of the title bar only after a window has
+/// appeared.
 constexpr int titleBarHeight = 40;
 
 QRect availableRectFor(const QDialog& dialog)
@@ -22,7 +23,7 @@ QRect availableRectFor(const QDialog& dialog)
 
 void shortenMessage(QMessageBox& box)
 {
-    constexpr int lineWidth = 360; // Qt's narrowest for a text that wraps
+    constexpr int lineWidth = 360; // the minimum width at which Qt wraps a message
     const int room = availableRectFor(box).height() / 2;
     const auto heightOf = [&box](const QString& text) {
         return box.fontMetrics().boundingRect(0, 0, lineWidth, 0, Qt::TextWordWrap, text).height();
@@ -113,7 +114,7 @@ bool DialogScreenFitter::eventFilter(QObject* watched, QEvent* event)
     } else if (appears) {
         fitToScreen(*dialog);
     } else if (dialog->isVisible() && dialog->height() > availableRectFor(*dialog).height()) {
-        // It has grown by a text or a form, and its layout is still at work.
+        // New content has made the dialog too tall. Fit it later, when its layout has finished.
         QTimer::singleShot(0, dialog, [dialog] { fitToScreen(*dialog); });
     }
     return false;

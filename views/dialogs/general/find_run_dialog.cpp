@@ -133,7 +133,8 @@ QLayout* FindRunDialog::makeStrategy()
                           tr("Event orders, fewest deviations first"),
                           tr("All states (small clusters only)")});
     connect(m_strategy, &QComboBox::currentIndexChanged, this, [this](int index) {
-        // The usual budget has far too many states. Amounts that the user has changed stay.
+        // With the default fault budget, an exhaustive search has far too many states, so that
+        // strategy starts with no budget. Amounts that the user has edited are kept.
         const bool all = static_cast<search::find::Strategy>(index) == search::find::Strategy::All;
         for (std::size_t i = 0; i < m_amounts.size(); ++i) {
             const auto amount = (all ? search::find::noBudget : search::find::FaultBudget{})
@@ -184,7 +185,7 @@ QString FindRunDialog::coverageText() const
     return text;
 }
 
-/// What the search has changed or could not do.
+/// Returns remarks on the settings that the search has changed, and on its limitations.
 QStringList FindRunDialog::remarks() const
 {
     const auto& about = m_trace->about();
@@ -282,7 +283,8 @@ void FindRunDialog::startOrStop()
         }
     }
     search.leavesFaults = m_recovers->isChecked() && m_leavesFaults->isChecked();
-    search.needsAllLines = false; // the person's own faults may have stopped a lesson
+    // Faults that the user has injected may keep a lesson from reaching its later lines.
+    search.needsAllLines = false;
     m_share = 0;
     m_thread.reset(QThread::create([this, search] {
         Progress progress;

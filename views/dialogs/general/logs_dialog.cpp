@@ -75,7 +75,7 @@ void LogsDialog::addPaths(const QStringList& paths)
 {
     for (const auto& path : paths) {
         if (path.contains(u'\n') || QTextDocument(path).toPlainText() != path) {
-            // The rest of such a name could be read as a command.
+            // The text after a line break in a file name could be interpreted as a command.
             m_problem->setText(tr("The file name %1 cannot be added, because it contains a line "
                                   "break or a special character.")
                                    .arg(quotedWithEscapes(path.toStdString())));

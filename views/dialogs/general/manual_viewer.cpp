@@ -19,7 +19,7 @@
 namespace lightcone::dialogs::general {
 namespace {
 
-/// The name by which a link points to a heading: "Times and lines" is "times-and-lines".
+/// Returns the link anchor of a heading. For example, "Times and lines" gives "times-and-lines".
 QString anchorOfHeading(const QString& heading)
 {
     QString anchor;
@@ -33,7 +33,8 @@ QString anchorOfHeading(const QString& heading)
     return anchor;
 }
 
-/// Tables write a bar as \|, and Qt shows the backslash in code.
+/// Replaces \| with |. Markdown tables escape a bar this way, and Qt keeps the backslash in inline
+/// code.
 void unescapeBars(const QTextDocument& page)
 {
     const auto bar = QStringLiteral("\\|");
@@ -42,7 +43,8 @@ void unescapeBars(const QTextDocument& page)
     }
 }
 
-/// Qt neither finds a picture beside its page, nor makes it fit.
+/// Loads the page's images and scales them down to `width`. Qt neither resolves image paths
+/// relative to the page nor scales images to fit.
 void fitPictures(QTextDocument& page, const QUrl& place, int width)
 {
     const QString mark(QChar::ObjectReplacementCharacter);
@@ -70,7 +72,8 @@ ManualViewer::ManualViewer(QString folder, QWidget& window)
     setWindowTitle(tr("Manual"));
     resize(860, 720);
     m_text->setOpenLinks(false);
-    // A scroll bar that comes and goes would wrap the lines anew, and move the heading away.
+    // If the scroll bar appeared or disappeared, the lines would wrap differently and the target
+    // heading would move out of view.
     m_text->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
     connect(m_text, &QTextBrowser::anchorClicked, this, &ManualViewer::followLink);
 
@@ -96,7 +99,7 @@ ManualViewer::ManualViewer(QString folder, QWidget& window)
 
 bool ManualViewer::showPage(const QString& page)
 {
-    show(); // the place of a heading depends on the width
+    show(); // Show the window first, because the position of a heading depends on its width.
     return followLink(QUrl::fromLocalFile(m_folder + u'/').resolved(QUrl(page)));
 }
 
@@ -128,7 +131,7 @@ bool ManualViewer::load(const QUrl& place)
     const bool readable = file.open(QIODevice::ReadOnly);
     auto* page = m_text->document();
     page->clear();
-    page->setLayoutEnabled(false); // or Qt lays a table out again after each of its cells
+    page->setLayoutEnabled(false); // Otherwise Qt lays out a table again after each of its cells.
     if (!readable) {
         QTextCursor(page).insertText(tr("%1 cannot be read.").arg(file.fileName()), {});
     } else if (file.fileName().endsWith(QStringLiteral(".md"))) {
@@ -162,8 +165,8 @@ bool ManualViewer::scrollToHeading(const QString& anchor)
 
 void ManualViewer::scrollTo(int top)
 {
-    // Qt lays out a long page piece by piece, and tells the scroll bar later. Asking for the size
-    // finishes the layout.
+    // Qt lays out a long page incrementally, and updates the scroll bar later. Querying the
+    // document's size forces the layout to finish.
     const int height = qRound(m_text->document()->size().height());
     auto* bar = m_text->verticalScrollBar();
     bar->setMaximum(std::max(0, height - m_text->viewport()->height()));

@@ -36,7 +36,8 @@ constexpr std::size_t maxSampleLines = 200;
 constexpr std::size_t longestSampleLine = 1'000; ///< bytes
 constexpr int typingPause = 250; ///< milliseconds
 
-/// It has as many characters as the line's beginning, so that offsets can be converted.
+/// Returns the beginning of a sample line for display. Line breaks are replaced one for one, so
+/// that positions in the result can be converted to offsets in the line.
 QString shownSample(const real::logs::SampleLine& sample)
 {
     auto text = q(sample.text.substr(0, longestSampleLine));
@@ -67,7 +68,7 @@ QString meaningLabel(const real::logs::Module& module, std::string_view name)
         : q(std::string(name));
 }
 
-/// A name such as node-2 or 10.0.0.1:2380 is one word.
+/// Selects the word at the cursor. A name such as node-2 or 10.0.0.1:2380 counts as one word.
 void selectSampleWord(QTextCursor& cursor)
 {
     static const QRegularExpression name(QStringLiteral(R"(\w+(?:[-.]\w+|(?<=\d):\d+)*)"));
@@ -132,7 +133,7 @@ MappingDialog::MappingDialog(const common::theme::Theme& theme, const real::logs
 
 MappingDialog::~MappingDialog()
 {
-    delete m_canvas; // before the run that it shows
+    delete m_canvas; // the canvas must be destroyed before the run that it shows
 }
 
 QWidget* MappingDialog::makeSamples()
@@ -285,7 +286,8 @@ void MappingDialog::showMeaningsMenu(const QPoint& at)
     }
 }
 
-/// The sample and the part of it that is selected; nothing if that is not within one line.
+/// Returns the index of the sample line and the selected byte range in it. Returns nullopt if the
+/// selection is empty or spans several lines.
 std::optional<std::pair<std::size_t, real::logs::WordMeaning>> MappingDialog::selection() const
 {
     const auto cursor = m_lines->textCursor();
@@ -318,7 +320,7 @@ void MappingDialog::assignMeaning(const std::string& meaning)
     }
 }
 
-/// As one edit, which can be undone.
+/// Replaces the mapping's text in a single edit, which the user can undo.
 void MappingDialog::replaceText(const QString& text)
 {
     QTextCursor all(m_source->document());
@@ -353,7 +355,8 @@ void MappingDialog::showSamples()
     QStringList texts;
     std::ranges::transform(m_samples, std::back_inserter(texts), shownSample);
     m_lines->setPlainText(texts.join(u'\n'));
-    std::vector<std::string> meanings{"time", "node", "topic"}; // these keep their colours
+    // These meanings come first, so that they always get the same colours.
+    std::vector<std::string> meanings{"time", "node", "topic"};
     QStringList key;
     QList<QTextEdit::ExtraSelection> marks;
     auto block = m_lines->document()->begin();
@@ -371,7 +374,7 @@ void MappingDialog::showSamples()
         }
         for (const auto& word : sample.words) {
             if (word.meaning == "text") {
-                continue; // it is all the rest
+                continue; // "text" is the whole remainder of the line, so it is not highlighted
             }
             const auto place = static_cast<std::size_t>(std::ranges::find(meanings, word.meaning)
                                                         - meanings.begin());

@@ -43,7 +43,8 @@ QPlainTextEdit* programView(QWidget* parent)
     return view;
 }
 
-/// Empty if no sample has the challenge's workload.
+/// Returns the command of the sample program for the challenge's workload, or an empty string if
+/// there is no such sample.
 QString sampleFor(const real::programs::Challenge& challenge)
 {
     const std::map<char, const char*> samples{
@@ -167,7 +168,8 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
         QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
                        "workload=broadcast nodes=5 rate=4 time=2m latency=50ms seed=1"));
     loadClusterLine(last);
-    // The sample of another challenge would not understand the requests.
+    // If the last command was for another challenge, switch to this challenge's sample program. The
+    // old sample would not understand the requests.
     if (challenge != nullptr && m_folder->text() == samples
         && !last.contains(QStringLiteral(" challenge=") + QLatin1Char(challenge->id.front()))) {
         m_command->setText(sampleFor(*challenge));
@@ -290,7 +292,8 @@ void ProgramDialog::loadClusterLine(const QString& line)
         } else if (setting.key == "workload") {
             m_workload->setCurrentIndex(m_workload->findData(value));
         } else if (setting.key == "consistencyModels") {
-            if (m_model->findText(value) < 0) { // a rarer model, an alias, or several
+            // The list lacks rare models, aliases and combinations of models.
+            if (m_model->findText(value) < 0) {
                 m_model->addItem(value);
             }
             m_model->setCurrentText(value);

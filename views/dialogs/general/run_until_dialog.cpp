@@ -135,7 +135,7 @@ Result<std::optional<EventId>> RunUntilDialog::findOccurrence(SearchDirection wh
     return found;
 }
 
-/// Moves neither the run nor the cursor.
+/// Searches for a match and reports it, without advancing the run or moving the cursor.
 void RunUntilDialog::search(SearchDirection which)
 {
     const auto trace = m_run.trace();
@@ -177,7 +177,8 @@ void RunUntilDialog::requestWatch()
     accept();
 }
 
-/// A search processes events, and the dialog must outlive it.
+/// Refuses to close during a search. The search runs the event loop, and the dialog must outlive
+/// the search.
 void RunUntilDialog::done(int result)
 {
     if (!m_searching) {
@@ -200,7 +201,7 @@ void RunUntilDialog::showError(const std::optional<Error>& error)
     }
 }
 
-/// The recorded events after the cursor come first. Only then does the run go on.
+/// Searches the recorded events after the cursor first. The run continues only if none matches.
 void RunUntilDialog::start()
 {
     const auto question = m_field->currentText().trimmed();

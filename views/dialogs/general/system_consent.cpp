@@ -85,7 +85,8 @@ public:
         }
         box.exec();
         if (show != nullptr && box.clickedButton() == show) {
-            // Opened through its lesson, the recording gets that file's stage lines.
+            // Opening the lesson file, not the recording itself, applies the lesson's `stage`
+            // lines.
             return [file = scenario.file](const Progress& progress) {
                 return session::openFile(file, {}, progress);
             };

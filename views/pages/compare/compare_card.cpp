@@ -16,7 +16,8 @@ CompareCard::CompareCard(const common::theme::Theme& theme, const QString& title
     , m_head(new QHBoxLayout)
     , m_body(new QHBoxLayout)
 {
-    constexpr int headHeight = 36; // with buttons or without, so that two cards are alike
+    // The height is the same with and without buttons, so that the two cards line up.
+    constexpr int headHeight = 36;
     auto* name = new QLabel(title, this);
     name->setProperty("kind", "title");
     name->setMinimumSize(1, headHeight);

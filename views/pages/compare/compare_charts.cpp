@@ -233,7 +233,8 @@ void CompareCharts::showDifferences()
                      m_compared->run(0).trace().about().card.id);
 }
 
-/// Differences between the nodes' states: by field; for lists and maps only their number.
+/// Adds a row for each field in which the nodes' states differ. For lists and maps, the row shows
+/// only the number of differences.
 void CompareCharts::addNodes(std::vector<DifferencesModel::DifferenceRow>& rows) const
 {
     const auto& one = m_runs[0]->state();

@@ -36,7 +36,7 @@ QLabel* columnLabel(const QString& text, const char* kind, QWidget* parent)
     return label;
 }
 
-/// 1 if the second value is clearly better, -1 if it is clearly worse.
+/// Returns 1 if the second value is clearly better, -1 if it is clearly worse, and otherwise 0.
 int rating(double first, double second, analysis::metrics::BetterDirection better)
 {
     constexpr double clearly = 0.1;
@@ -121,7 +121,7 @@ QString CompareColumn::timeText(Duration time, std::size_t side) const
 
 QString CompareColumn::instantText(Instant at, std::size_t side) const
 {
-    // Tenths of a second tell nothing in a lesson that lasts less than one.
+    // The normal format has tenths of a second, which is too coarse for a run under one second.
     const bool isShort = m_compared->runs.aligned.to < Instant(std::chrono::seconds(1));
     return isShort ? timeText(at.time_since_epoch(), side)
                    : q(explain::episodes::instantText(at, m_compared->run(side).trace().about()));
@@ -159,7 +159,7 @@ void CompareColumn::addMetrics()
     };
     const auto time = [&](const QString& name, Duration one, Duration other) {
         if (timeText(one, 0).isEmpty() || timeText(other, 1).isEmpty()) {
-            return; // a run without times
+            return; // one of the runs has no timestamps
         }
         addMetric(*grid, name, {timeText(one, 0), timeText(other, 1)},
                   rating(static_cast<double>(one.count()), static_cast<double>(other.count()),
@@ -207,11 +207,11 @@ void CompareColumn::addMetrics()
     m_list->addWidget(rule);
 }
 
-/// Without a name, the row is the table's head.
+/// Adds a row to the table of metrics. An empty name adds the header row.
 void CompareColumn::addMetric(QGridLayout& grid, const QString& name,
                               const std::array<QString, 2>& values, int better)
 {
-    // A broken run is often the faster one, which is no reason to prefer it.
+    // A run that violates an invariant is often the faster one, but must not be marked as better.
     if (!m_compared->violatedChecks(better > 0 ? 1 : 0).empty()) {
         better = 0;
     }

@@ -149,7 +149,8 @@ void CompareDialog::refresh()
     m_buttons->button(QDialogButtonBox::Ok)->setEnabled(chosen && !isOpenRunSelected());
 }
 
-/// Comparing the scenario with itself would show no difference.
+/// Returns true if the selected target is the open scenario with unchanged settings. Such a
+/// comparison would show no difference.
 bool CompareDialog::isOpenRunSelected() const
 {
     const auto chosen = selectedTarget();
@@ -169,7 +170,7 @@ void CompareDialog::acceptSelection()
     accept();
 }
 
-/// The arrow keys move through the list while the user types.
+/// Forwards the arrow and page keys from the search field to the list.
 bool CompareDialog::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_search && event->type() == QEvent::KeyPress) {

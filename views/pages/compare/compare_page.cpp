@@ -133,7 +133,8 @@ void ComparePage::showInitialView()
     const auto& runs = m_compared->runs;
     if (m_compared->lesson.isEmpty()) {
         for (auto* side : m_sides) {
-            side->timeline().chooseSteps(false); // steps have no common scale
+            // Use the time axis, because the step axes of two runs have no common scale.
+            side->timeline().chooseSteps(false);
         }
         setView(CompareMode::Overview);
         goTo(runs.aligned.fork || m_compared->whatIf ? runs.aligned.from : end());
@@ -142,8 +143,9 @@ void ComparePage::showInitialView()
         }
         return;
     }
-    // A mistake that breaks no promise is played to the end of its own lines, where its answers
-    // are seen. Of a real run and its twin, the real one sets the pace.
+    // Play up to the first violation. If the injected bug violates no invariant, play to the end of
+    // the scenario's lines, where the responses are visible. When a real run is compared with its
+    // simulated twin, the real run sets the pace.
     const std::size_t paced = runs.aligned.sameProtocol() ? 1 : 0;
     const auto& trace = m_compared->run(paced).recording.trace;
     const auto broken = m_compared->violatedChecks(paced);
@@ -153,7 +155,8 @@ void ComparePage::showInitialView()
     setView(CompareMode::Nodes);
     goTo(playbackEnd());
     for (auto* side : m_sides) {
-        side->timeline().setLesson(true); // what has just happened, and nothing that will
+        // Lesson mode shows the recent events and hides future events.
+        side->timeline().setLesson(true);
     }
     if (!m_theme.reducedMotion()) {
         play();
@@ -173,11 +176,13 @@ void ComparePage::setView(CompareMode view)
     m_viewBar->show();
     m_momentBar->setVisible(view != CompareMode::Overview);
     if (view != CompareMode::Overview && !m_lessonPacing) {
-        QTimer::singleShot(0, this, &ComparePage::zoomToMessages); // when they have their size
+        // The call is deferred until the timelines have their final size.
+        QTimer::singleShot(0, this, &ComparePage::zoomToMessages);
     }
 }
 
-/// Shows as much around the moment as leaves single messages visible in both runs.
+/// Zooms both timelines to the widest range around the current time in which single messages are
+/// still visible in both runs.
 void ComparePage::zoomToMessages()
 {
     constexpr std::uint64_t eventsAround = 120;
@@ -197,7 +202,7 @@ void ComparePage::zoomToMessages()
     }
 }
 
-/// Gives both timelines the scale of the one that the user moves.
+/// Copies the scale of the timeline that the user is moving to the other timeline.
 void ComparePage::matchScales()
 {
     auto& second = m_sides[1]->timeline();
@@ -214,7 +219,8 @@ void ComparePage::matchScales()
     follower.pan(follower.scale().x(requested.first) - leader.scale().gutter);
 }
 
-/// Each run shows its own event, although they happen at different times.
+/// Goes to a divergence. Each run shows its own diverging event, even if the two events happen at
+/// different times.
 void ComparePage::goTo(const analysis::metrics::Divergence& found)
 {
     selectMoment(found.at);

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-/// The moment that both runs show: the controls, playing and stepping.
+/// Playback, stepping and their controls, which set the time that both runs show.
 namespace lightcone::pages::compare {
 
 using common::run::EventFormatter;
@@ -50,7 +50,8 @@ void ComparePage::addPlaybackControls()
     auto* menu = new QMenu(speed);
     auto* paces = new QActionGroup(menu);
     auto listed = common::run::PlaybackController::listedPaces(m_pace);
-    listed.erase(common::run::PlaybackController::paceCount - 1); // both runs are complete
+    // Omit the "as fast as possible" speed, because both runs are already complete.
+    listed.erase(common::run::PlaybackController::paceCount - 1);
     for (const int place : listed) {
         auto* pace = menu->addAction(common::run::PlaybackController::paceText(place), this,
                                      [this, place] { m_pace = place; });
@@ -98,7 +99,7 @@ QWidget* ComparePage::makeMomentBar()
     row->addWidget(m_status, 1);
     row->addWidget(m_slider, 1);
     row->addWidget(m_align);
-    bar->setFixedHeight(2 * Space::wide); // two lines of the status
+    bar->setFixedHeight(2 * Space::wide); // room for two lines of status text
     connect(m_align, &QComboBox::currentIndexChanged, this,
             [this](int index) { setAlign(index == 0 ? AlignBy::Time : AlignBy::Event); });
     connect(m_slider, &QSlider::valueChanged, this, &ComparePage::seekToSlider);
@@ -147,7 +148,7 @@ void ComparePage::advancePlayback(Duration wall)
 {
     const bool inStory = m_lessonPacing && m_moment < playbackEnd();
     const auto goal = inStory ? playbackEnd() : end();
-    // A story takes seconds however long its run is.
+    // At the default speed, a lesson is paced to take a few seconds, however long its run is.
     goTo(inStory && m_pace == common::run::PlaybackController::defaultPace
              ? std::max(m_lessonPacing->instantAt(m_lessonPacing->elapsedAt(m_moment) + wall),
                         m_moment + Duration(1))
@@ -168,7 +169,8 @@ void ComparePage::selectMoment(Instant moment)
     }
 }
 
-/// The side keeps the event that was chosen in it, although others may have the same instant.
+/// Moves the other side to the time that the user has chosen in `side`. The side itself keeps its
+/// selected event, because several events can have the same instant.
 void ComparePage::followSide(std::size_t side, Instant moment)
 {
     pause();
@@ -230,8 +232,8 @@ void ComparePage::seekToSlider(int place)
     }
 }
 
-/// Moves to the next instant at which either run has an event or, if selected, by one event of
-/// both.
+/// Moves to the next or previous instant at which either run has an event. If the runs are aligned
+/// by event, moves both runs by one event.
 void ComparePage::step(int by)
 {
     pause();
@@ -270,7 +272,7 @@ void ComparePage::refresh()
     m_column->setResultsShown(!m_lessonPacing || !isPlaying() || m_moment >= playbackEnd());
 }
 
-/// Empty if the key has no meaning here.
+/// Returns the command for the key, or an empty function if this page does not use the key.
 std::function<void()> ComparePage::commandOf(const QKeyEvent& key)
 {
     const bool shifted = key.modifiers() == Qt::ShiftModifier;
@@ -302,7 +304,8 @@ std::function<void()> ComparePage::commandOf(const QKeyEvent& key)
     }
 }
 
-/// The main window has shortcuts on the same keys, for the run that is hidden now.
+/// Handles this page's keys, and overrides the main window's shortcuts for them. Those shortcuts
+/// would act on the open run, which this page hides.
 bool ComparePage::event(QEvent* event)
 {
     const bool pressed = event->type() == QEvent::KeyPress;

@@ -8,7 +8,8 @@ namespace lightcone::pages::compare {
 
 namespace {
 
-/// The column names the cluster if both runs have the same.
+/// Returns the description of this side's cluster. If both runs have the same cluster, returns an
+/// empty string, because the shared column describes it.
 QString subtitleOfSide(const ComparedRuns& compared, std::size_t which)
 {
     const auto own = CompareFormatter::clusterText(compared.run(which).recording);
@@ -32,7 +33,7 @@ CompareSide::CompareSide(const common::theme::Theme& theme, ComparedRuns& compar
     m_topology->setAccessibleName(name);
     m_timeline->setAccessibleName(tr("Timeline of %1").arg(name));
     for (auto* picture : std::initializer_list<QWidget*>{m_overview, m_topology, m_timeline}) {
-        // Both sides divide their room alike, whatever their pictures would like to have.
+        // Ignore the pictures' size hints, so that both sides divide their space in the same way.
         picture->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         picture->setMinimumSize(picture->minimumSizeHint());
         bodyLayout().addWidget(picture, picture == m_topology ? 3 : 2);
@@ -62,7 +63,7 @@ void CompareSide::resizeEvent(QResizeEvent* /*event*/)
 
 void CompareSide::goTo(Instant moment)
 {
-    // Between two events there may be messages under way.
+    // Set the exact instant and not only the event, because messages move between two events.
     m_requestedMoment = moment;
     m_run.cursor().setInstant(trace::eventAt(*trace(), moment), moment);
 }

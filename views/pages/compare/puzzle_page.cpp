@@ -17,7 +17,7 @@ using common::theme::Space;
 namespace {
 
 constexpr int puzzleColumnWidth = 340;
-constexpr int choiceTextWidth = puzzleColumnWidth - 72; ///< without margins and the scroll bar
+constexpr int choiceTextWidth = puzzleColumnWidth - 72; ///< excludes margins and the scroll bar
 constexpr int ruleCardLines = 8;
 
 QLabel* addPuzzleLabel(QBoxLayout& layout, const QString& text, const char* kind)

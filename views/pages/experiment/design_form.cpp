@@ -21,7 +21,8 @@ void fitToColumn(QComboBox& box, const QString& name)
     box.setMaxVisibleItems(20);
 }
 
-/// Both lists have the same settings, and each can be varied only once.
+/// Disables the setting in `box` that is chosen in `other`. Both boxes list the same settings, and
+/// each setting can be varied only once.
 void disableChoiceOf(const QComboBox& other, QComboBox& box)
 {
     const auto* items = static_cast<QStandardItemModel*>(box.model());
@@ -40,7 +41,8 @@ std::vector<faults::actions::NodeReference*> targetsIn(scenario::parser::Line& l
         : scenario::parser::referencesIn(std::get<faults::actions::Act>(line.statement));
 }
 
-/// When a line is done, if the lines before it were done at `reached`; nothing if runs differ.
+/// Returns the time at which the line finishes, given that the previous lines finished at
+/// `reached`. Returns nullopt if that time can differ between runs.
 std::optional<Duration> timeAfter(const scenario::parser::Line& line,
                                   std::optional<Duration> reached)
 {
@@ -58,7 +60,8 @@ std::optional<Duration> timeAfter(const scenario::parser::Line& line,
         + (run != nullptr ? run->time : Duration());
 }
 
-/// A "What if not?" measures from its fork on, where it reseeds and does the act in question.
+/// Returns true if the line is the compared act of a "Rerun without this fault" experiment, or the
+/// reseed before that act. Such an experiment measures from this fork onwards.
 bool isAtFork(const search::experiment::ExperimentDesign& design, std::size_t line)
 {
     const auto* act = comparedLine(design);
@@ -86,7 +89,8 @@ DesignForm::DesignForm(const ExperimentContext& context,
     addMeasure();
     addLines();
     if (m_design.variations.empty() && m_design.measure.name.empty()) {
-        // The list is sorted, but the card's first variable is the one that it recommends.
+        // Preselect the first variable in the protocol card, which is the recommended one. The
+        // combo box is sorted, so its first item may be another variable.
         const auto first =
             std::ranges::find_if(m_variables, &search::experiment::Variable::isOffered);
         auto& box = *m_rows[0].setting;
@@ -130,7 +134,7 @@ void DesignForm::addRow(std::size_t which)
                                                    : q(m_context.language(each.card.words));
         return label.left(1).toUpper() + label.mid(1);
     };
-    // The settings that a card recommends come first.
+    // The settings that the protocol card recommends come first.
     auto variables = m_variables;
     std::ranges::stable_sort(variables, {}, [&](const auto& each) {
         return std::pair(each.card.words.empty(), labelOf(each).toCaseFolded());
@@ -219,7 +223,8 @@ void DesignForm::addLines()
     });
 }
 
-/// Fills in values for a row's setting, and chooses what it changes most.
+/// Proposes values for the row's setting. For the first row, also selects the metric that the
+/// setting affects most.
 void DesignForm::proposeValues(std::size_t which)
 {
     const auto& row = m_rows.at(which);
@@ -246,7 +251,8 @@ void DesignForm::proposeValues(std::size_t which)
     }
 }
 
-/// What a file says of its result belongs to its own question.
+/// Handles an edit of the form. The title, summary and expected results from an experiment file
+/// describe the original design, so they are cleared.
 void DesignForm::markEdited()
 {
     m_design.title.clear();
@@ -294,7 +300,7 @@ void DesignForm::markErrors()
 
 bool DesignForm::showError(const Error& error)
 {
-    // The error has no position, so each field is tried without the others.
+    // The error has no position. To find the field that causes it, try each field on its own.
     const auto reproduces = [&](const QString& line) {
         auto alone = m_design;
         alone.variations.clear();
@@ -304,7 +310,8 @@ bool DesignForm::showError(const Error& error)
             ? std::nullopt
             : common::run::errorOf(m_context.engine.addLine(alone, line.toStdString()));
         if (alone.measure.name.empty()) {
-            alone.measure.name = "unavailable"; // unlike the default, it accepts a closed loop
+            // Unlike the default metric, this metric also works with a closed-loop load.
+            alone.measure.name = "unavailable";
         }
         found = found ? found : common::run::errorOf(m_context.engine.prepare(std::move(alone)));
         return found && found->message == error.message;
@@ -363,7 +370,8 @@ QString DesignForm::targetText(const std::string& target) const
                   : q(target);
 }
 
-/// An act as markup, with a link for each node. The first use of a `let` shows what that means.
+/// Returns an act as HTML, with a link for each target node. The first use of a `let` variable
+/// shows the variable's definition instead of its name.
 QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>& unused,
                             std::string& newest) const
 {

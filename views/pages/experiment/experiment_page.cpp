@@ -26,7 +26,7 @@ using common::theme::Space;
 namespace {
 
 constexpr int tableTab = 2;
-constexpr int adoptWidth = 180; ///< for the text of a button of two columns
+constexpr int adoptWidth = 180; ///< the text width of a button that spans two columns
 
 QVBoxLayout* rowsOfNewFrame(const char* kind)
 {
@@ -92,7 +92,8 @@ ExperimentPage::ExperimentPage(ExperimentContext context,
     }
 }
 
-/// The parts use the context, and a field that loses the focus would start the runner.
+/// Deletes the child widgets early, because they use the context. The form is disconnected first,
+/// because a field that loses the focus would otherwise start the runner.
 ExperimentPage::~ExperimentPage()
 {
     m_form->disconnect(this);
@@ -181,7 +182,7 @@ QWidget* ExperimentPage::makeResults()
     m_tabs = new QTabBar;
     m_tabs->setProperty("stage", true);
     m_tabs->setUsesScrollButtons(false);
-    m_tabs->setMinimumWidth(220); // the chosen title is bold
+    m_tabs->setMinimumWidth(220); // leaves room for the selected title, which is bold
     m_tabs->setExpanding(false);
     m_tabs->setDrawBase(false);
     for (const auto& title : {tr("Curve"), tr("Distribution"), tr("Table")}) {
@@ -313,7 +314,8 @@ void ExperimentPage::showSummary()
     if (m_results) {
         remarks << q(reported.clients);
         m_cluster->setText(q(reported.cluster));
-        // The remarks quote why a case cannot run, and their translator has no error templates.
+        // The remarks quote the error of each case that cannot run. Their translator lacks the
+        // error templates, so those errors are translated here.
         const auto& experiment = m_results->experiment;
         for (const auto& each : experiment.cases) {
             if (!each.plan && !each.whyNot.message.empty()) {
@@ -369,7 +371,7 @@ std::optional<std::size_t> ExperimentPage::selectedRun() const
                                   : m_results->outcome.worst;
 }
 
-/// A run of the case that people have picked, or else of the suggested case.
+/// Returns a run of the case that the user has picked, or else of the suggested case.
 std::optional<std::size_t> ExperimentPage::bestRun() const
 {
     const auto isOfLines = [](const search::experiment::Variable& each) {

@@ -28,7 +28,7 @@ Result<void> ExperimentRunner::advance(ExperimentJob& order)
         }
         study.experiment = std::move(*prepared);
     }
-    // A report costs more with more runs.
+    // Each progress report gets more expensive as runs accumulate, so the time slice grows too.
     const QDeadlineTimer slice(
         static_cast<qint64>(study.outcome.done == 0 ? 100 : 300 + study.outcome.done / 100));
     const auto isStopped = [&] { return m_stopped == order.number; };

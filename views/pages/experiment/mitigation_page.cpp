@@ -52,7 +52,8 @@ MitigationPage::MitigationPage(ExperimentContext context, std::shared_ptr<Mitiga
     m_answer->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_progress->setTextVisible(false);
     auto policy = m_progress->sizePolicy();
-    policy.setRetainSizeWhenHidden(true); // or the buttons would move under the mouse
+    // Otherwise the buttons would move under the mouse when the progress bar is hidden.
+    policy.setRetainSizeWhenHidden(true);
     m_progress->setSizePolicy(policy);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
@@ -91,7 +92,7 @@ bool MitigationPage::isUpToDate() const
     return !m_progress->isVisibleTo(this);
 }
 
-/// On the worker's thread.
+/// Searches for mitigations. Runs on the worker thread.
 bool MitigationPage::runSearch(const MitigationSearch& study)
 {
     const auto publish = [this](const Result<search::experiment::MitigationResults>& found) {
@@ -119,7 +120,7 @@ void MitigationPage::showMitigations(const Result<search::experiment::Mitigation
         m_progress->hide();
     }
     if (m_scroll->isAncestorOf(focusWidget())) {
-        setFocus(); // or it would pass to the button that closes the page
+        setFocus(); // Otherwise the focus would move to the button that closes the page.
     }
     delete m_scroll->takeWidget();
     if (!found) {

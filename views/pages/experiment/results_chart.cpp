@@ -25,7 +25,7 @@ ResultsChart::ResultsChart(const ExperimentContext& context)
     chart()->setBackgroundVisible(false);
     for (const auto side : {Qt::AlignBottom, Qt::AlignLeft}) {
         auto* axis = new QValueAxis(this);
-        axis->setRange(-0.01, 1.01); // lines on the edge stay whole
+        axis->setRange(-0.01, 1.01); // the margin keeps lines on the edge from being clipped
         axis->hide();
         chart()->addAxis(axis, side);
     }
@@ -91,7 +91,8 @@ QPointF ResultsChart::positionOf(const search::experiment::Chart::Dot& dot) cons
     return {at.x, at.y};
 }
 
-/// A scatter series would make an item for each of thousands of dots.
+/// Paints the dots directly. A scatter series would create a graphics item for each of thousands of
+/// dots.
 void ResultsChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
 {
     auto drawing = m_context.engine.dotsAndLabels(m_chart, m_plot, m_measure);
@@ -149,7 +150,8 @@ void ResultsChart::mouseDoubleClickEvent(QMouseEvent* event)
     }
 }
 
-/// Up and down go through the runs of a case by their figures, left and right through the cases.
+/// Up and Down move through the runs of one case, ordered by metric value. Left and Right move
+/// through the cases.
 void ResultsChart::keyPressEvent(QKeyEvent* event)
 {
     const auto key = event->key();

@@ -13,7 +13,8 @@ namespace lightcone::pages::experiment {
 
 namespace {
 
-/// All runs of a "What if not?" share the time before it.
+/// Returns the time of the last reseed. All runs of a "Rerun without this fault" experiment are
+/// identical up to that time.
 Instant timeOfReseed(const trace::Trace& trace)
 {
     Instant time{};
@@ -44,7 +45,7 @@ void RunOverview::setScenario(const std::string& text)
     }
 }
 
-/// On the worker's thread.
+/// Simulates the scenario. Runs on the worker thread.
 bool RunOverview::simulate(const std::string& text)
 {
     auto parsed = scenario::parser::parseScenario(text);

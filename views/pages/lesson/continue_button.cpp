@@ -16,7 +16,7 @@ ContinueButton::ContinueButton(const common::theme::Theme& theme, QWidget* paren
 
 void ContinueButton::setProgress(double share)
 {
-    // Redrawn only if the line is a pixel longer.
+    // Repaint only if the length of the progress line changes by at least one pixel.
     if (std::lround(share * width()) != std::lround(m_share * width())) {
         m_share = share;
         update();

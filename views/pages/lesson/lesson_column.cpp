@@ -23,7 +23,7 @@ using render::ColorRole;
 
 namespace {
 
-constexpr int scrollBarWidth = 12; ///< of the right margin
+constexpr int scrollBarWidth = 12; ///< also used as the right margin
 
 QLabel* label(const char* kind, Qt::TextFormat format, QWidget* parent)
 {
@@ -33,7 +33,7 @@ QLabel* label(const char* kind, Qt::TextFormat format, QWidget* parent)
     made->setTextFormat(format);
     made->setTextInteractionFlags(Qt::TextSelectableByMouse);
     made->setFocusPolicy(Qt::NoFocus);
-    made->setMinimumWidth(1); // a very long word must not widen the others
+    made->setMinimumWidth(1); // a very long word must not widen the column
     return made;
 }
 
@@ -62,7 +62,8 @@ void showIfAny(QLabel& label, const QString& text)
     label.setVisible(!text.isEmpty());
 }
 
-/// The recording of a real system cannot go on, so it can only be looked at.
+/// Leaves the lesson for free exploration. The recording of a real system cannot be continued, so
+/// the user can only browse it.
 void leaveLesson(LessonPlayer& player, const common::run::RunView& run)
 {
     run.acceptsActs() ? player.exploreFreely() : player.explore();
@@ -150,7 +151,8 @@ void LessonColumn::build()
     fill(*m_offerScroll, m_offers);
     m_offers->installEventFilter(this);
     connect(m_offers, &LessonControls::changed, this, &LessonColumn::arrange);
-    // The control in use stays under the pointer when tries and tasks appear above it.
+    // During a comparison, stay scrolled to the end. The control in use then stays under the
+    // pointer when buttons for tries and tasks appear above it.
     auto* bar = m_offerScroll->verticalScrollBar();
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
         bar->setValue(m_player.attempt().comparison ? maximum : bar->value());
@@ -163,7 +165,7 @@ void LessonColumn::build()
     column->addLayout(m_notices);
     column->addWidget(m_offerScroll);
     buildButtons(*column);
-    // The numbers choose an answer wherever the focus is, except in text fields.
+    // The digit and letter keys choose an answer wherever the focus is, except in text fields.
     for (const char name : std::string_view("0123456789ABCDEFGHI")) {
         connect(m_numbers.emplace_back(new QShortcut(QKeySequence(name), this)),
                 &QShortcut::activated, m_choices, [this, name] { m_choices->pressKey(name); });
@@ -191,7 +193,7 @@ void LessonColumn::buildButtons(QBoxLayout& column)
     m_back->setProperty("large", true);
     m_back->setObjectName(QStringLiteral("back"));
     m_continue->setObjectName(QStringLiteral("continue"));
-    // Their texts change, but not their places.
+    // The buttons' texts change, but their positions and sizes must not.
     for (auto* each : {static_cast<QPushButton*>(m_continue), m_back}) {
         each->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     }
@@ -235,8 +237,8 @@ void LessonColumn::goForward()
     }
 }
 
-/// Returns true while the reader makes the choices. The large buttons then take and undo a choice,
-/// because playback or a return to the lesson would end the attempt.
+/// Returns true while the user steps manually in a task. The large buttons then make and undo a
+/// choice, because playback or a return to the lesson would end the attempt.
 bool LessonColumn::isStepping() const
 {
     return m_player.phase() == LessonPlayer::Phase::Trying && m_run.stepper().isActive();
@@ -262,7 +264,8 @@ void LessonColumn::goBack()
     }
 }
 
-/// The large button, and Enter. Only these open the next lesson, and the button says so.
+/// Handles the Continue button and the Enter key. Only these two open the next lesson, and the
+/// button's text announces that.
 void LessonColumn::handleContinue()
 {
     if (m_player.phase() != LessonPlayer::Phase::Over) {
@@ -290,14 +293,16 @@ void LessonColumn::refresh()
     if (!m_player.isNarrating()) {
         return;
     }
-    // Hiding or disabling the widget with the focus would move it anywhere: from Continue to Back,
-    // and Space would then go back. This also happens while another window is active.
+    // If the focused widget is hidden or disabled, Qt moves the focus to another widget. For
+    // example, it would move from Continue to Back, and Space would then go back. This also happens
+    // while another window is active. So the column takes the focus first.
     const auto* focus = window()->focusWidget();
     const bool mine = focus == this || isAncestorOf(focus);
     if (mine && (focus == m_continue || m_player.isAwaitingAnswer() != m_choices->isVisible())) {
         setFocus(Qt::OtherFocusReason);
     }
-    if (!m_player.isReturning()) { // the page stays until the lesson's branch is there
+    // While returning to the lesson, keep the old page until the lesson's branch is loaded.
+    if (!m_player.isReturning()) {
         showPage(pageContent());
     }
     refreshButtons();
@@ -347,7 +352,8 @@ void LessonColumn::refreshButtons()
                         : isInPuzzle()  ? tr("Next puzzle")
                                         : tr("Next lesson"));
     m_next->setVisible(over && !awaitsTask ? m_run.acceptsActs() : m_player.hasEnded() && hasNext);
-    m_explore->setVisible(!over || hasNext || awaitsTask); // otherwise the large button does that
+    // In the remaining case, the Continue button starts the exploration.
+    m_explore->setVisible(!over || hasNext || awaitsTask);
     m_continue->setProgress(m_player.readingProgress());
 }
 
@@ -356,7 +362,8 @@ void LessonColumn::showPage(const PageContent& page)
     showIfAny(*m_earlier, page.earlier);
     setStyleProperty(*m_userAnswer, "kind", QString::fromLatin1(page.userAnswerKind));
     showIfAny(*m_userAnswer, page.userAnswer);
-    // A task's standing changes its height with each click, which must not move the buttons.
+    // The status text of a task changes its height with each click. Place it below the request
+    // buttons, so that they do not move.
     auto& column = *qobject_cast<QVBoxLayout*>(m_userAnswer->parentWidget()->layout());
     QWidget* above = page.requests.isEmpty() ? m_earlier : m_requests;
     if (column.indexOf(m_userAnswer) != column.indexOf(above) + 1) {
@@ -405,7 +412,7 @@ void LessonColumn::showRequests(const QStringList& labels)
     m_requests->layout()->setContentsMargins(0, 0, 0, 0);
 }
 
-/// Tells a new text to screen readers, and scrolls to it.
+/// Announces a new text to screen readers, and scrolls to it.
 void LessonColumn::announceText(const QString& text)
 {
     if (text == m_announcedText) {
@@ -420,20 +427,21 @@ void LessonColumn::announceText(const QString& text)
     QMetaObject::invokeMethod(this, &LessonColumn::arrange, Qt::QueuedConnection);
 }
 
-/// What can be tried gets its room, up to half of the column. If the page is too long for the rest,
-/// the earlier text is scrolled away.
+/// Gives the controls for tries and tasks the height that they need, up to half of the column. If
+/// the page does not fit into the remaining space, scrolls the earlier text out of view.
 void LessonColumn::arrange()
 {
     const int requested = m_offers->isEmpty() ? 0 : m_offers->heightForWidth(m_scroll->width());
     m_offerScroll->setVisible(requested > 0);
-    // A bar that is not needed would narrow the buttons until they wrap and need it.
+    // Turn the scroll bar off unless it is needed. Otherwise it could narrow the buttons until
+    // their texts wrap, which would make the bar necessary.
     m_offerScroll->setVerticalScrollBarPolicy(requested > height() / 2 ? Qt::ScrollBarAsNeeded
                                                                        : Qt::ScrollBarAlwaysOff);
     m_offerScroll->setFixedHeight(std::clamp(requested, 0, height() / 2));
     if (!std::exchange(m_scrolls, false)) {
         return;
     }
-    // Layouts follow a new text over several events.
+    // Nested layouts need several rounds of events to adapt to a new text.
     for (int round = 0; round < 4; ++round) {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     }
@@ -463,7 +471,7 @@ void LessonColumn::followLink(const QString& link)
     }
 }
 
-/// The names of the nodes that light up have the same colour in the text.
+/// Returns the text as HTML, in which the names of the highlighted nodes have the highlight colour.
 QString LessonColumn::emphasised(const QString& text) const
 {
     auto shown = text.toHtmlEscaped();
@@ -475,7 +483,8 @@ QString LessonColumn::emphasised(const QString& text) const
         const auto name =
             q(lessons::nodeDisplayName(m_run.trace()->about(), node, m_player.pictureVocabulary()))
                 .toHtmlEscaped();
-        // "server 1" can begin a sentence, but the word "a" is not the node A.
+        // Also match the capitalised name, because "server 1" can begin a sentence. The match is
+        // otherwise case-sensitive, because the word "a" is not the node A.
         const auto capital = name.left(1).toUpper() + name.mid(1);
         const QRegularExpression word(
             QStringLiteral(R"((?<!\w)(%1|%2)(?!\w)(?![^<]*>))")
@@ -485,7 +494,7 @@ QString LessonColumn::emphasised(const QString& text) const
     return shown;
 }
 
-/// Buttons would use the arrow keys to move the focus.
+/// Intercepts Left and Right on the buttons, which would use these keys to move the focus.
 bool LessonColumn::eventFilter(QObject* watched, QEvent* event)
 {
     auto* button = qobject_cast<QPushButton*>(watched);

@@ -1,4 +1,4 @@
-// The engine's column as the texts of the panel.
+// Converts the engine's lesson sidebar into the texts of this panel.
 
 #include "engine/render/drawing/staging.h"
 #include "views/common/run/event_formatter.h"
@@ -22,7 +22,7 @@ QString link(const QString& target, const QString& text)
 
 } // namespace
 
-/// For the lesson's author.
+/// Returns the first few warnings about the lesson's file as HTML. They are meant for its author.
 QString LessonColumn::warnings() const
 {
     constexpr std::size_t maximum = 3;
@@ -38,14 +38,15 @@ QString LessonColumn::warnings() const
     return all;
 }
 
-/// Only the picture of the nodes has menus and links.
+/// Returns a hint on how to inject faults. The hint depends on the lesson's staging, because only
+/// the picture of the nodes has context menus and network links.
 QString LessonColumn::actionHint() const
 {
     if (m_run.staging() && !m_run.staging()->nodesPicture) {
         return tr("To act on a node or a link yourself, click “Show everything”.");
     }
-    if (m_player.attempt().task
-        && m_player.phase() == LessonPlayer::Phase::Trying) { // it may forbid a crash
+    // The task may forbid crashes, so this hint does not suggest one.
+    if (m_player.attempt().task && m_player.phase() == LessonPlayer::Phase::Trying) {
         return tr("Right-click a node or a link to see its actions.");
     }
     if (m_run.staging() && !m_run.staging()->shows("links")) {
@@ -112,7 +113,7 @@ void LessonColumn::appendEntry(const lessons::SidebarEntry& entry,
     }
 }
 
-/// The links that it adds lead to other parts of the window.
+/// Returns the content of the current page, with added links to other parts of the window.
 LessonColumn::PageContent LessonColumn::pageContent() const
 {
     lessons::SidebarContext host{.vocabulary = m_player.pictureVocabulary(),
@@ -139,7 +140,8 @@ LessonColumn::PageContent LessonColumn::pageContent() const
     } else if (phase == LessonPlayer::Phase::Reading && stop != nullptr
                && stop->kind == StopPoint::Kind::Verdict && !m_player.peekedEvent()
                && !m_run.staging()) {
-        // The timeline has words that a lesson with a stage may not have used yet.
+        // A staged lesson omits this link, because the event's description may use terms that the
+        // lesson has not introduced yet.
         page.extraHtml += link(QStringLiteral("event"),
                                tr("Show the deciding event: %1")
                                    .arg(EventFormatter::sentence(*m_run.trace(), stop->at, true)));

@@ -18,7 +18,7 @@ using common::theme::Space;
 
 namespace {
 
-/// A slider of a few values, whose handle goes to where people click.
+/// A slider with only a few values. A click moves its handle directly to the clicked position.
 class ChoiceSlider final : public QSlider
 {
 public:
@@ -30,7 +30,8 @@ public:
 protected:
     void mousePressEvent(QMouseEvent* event) override { mouseMoveEvent(event); }
     void mouseReleaseEvent(QMouseEvent*) override { }
-    void wheelEvent(QWheelEvent* event) override { event->ignore(); } // the list scrolls
+    // The wheel scrolls the surrounding list instead of changing the value.
+    void wheelEvent(QWheelEvent* event) override { event->ignore(); }
     void mouseMoveEvent(QMouseEvent* event) override
     {
         if (event->buttons().testFlag(Qt::LeftButton)) {
@@ -134,7 +135,7 @@ void LessonControls::addButtons(std::size_t group, QBoxLayout& column)
         made->setToolTip(offered.tips.empty() ? QString() : plainTooltip(q(offered.tips[i])));
         made->setProperty("offer", true);
         made->setCheckable(true);
-        // A click must not change the mark: the player decides.
+        // The lesson player decides whether the button is checked, so undo the click's toggle.
         connect(made, &QPushButton::clicked, this, &LessonControls::refresh, Qt::QueuedConnection);
         connect(made, &QPushButton::clicked, this,
                 [this, input = offered.entries[i].input] { m_player.followLink(input); });

@@ -22,7 +22,7 @@ constexpr double nowWidth = 18;
 constexpr double widestStep = 13;
 constexpr double widestRow = 170;
 
-/// The index of the current text, in scenario order.
+/// Returns the index of the current text in scenario order, or -1 if there is no current text.
 int textOf(const LessonPlayer& player)
 {
     const auto* stop = player.currentStop();
@@ -46,7 +46,7 @@ ProgressDots::ProgressDots(const common::theme::Theme& theme, LessonPlayer& play
 void ProgressDots::refresh()
 {
     if ((!m_player.isOnLessonPath() || m_player.isReturning()) && m_count > 0) {
-        return; // the run is not the story's
+        return; // the shown run is not the lesson's own run
     }
     const auto count = static_cast<int>(m_player.outline().texts().size());
     const bool over = m_player.phase() == LessonPlayer::Phase::Over;

@@ -28,7 +28,7 @@ LessonPlayer::LessonPlayer(const common::theme::Theme& theme, common::theme::Cur
     , m_sharedCursor(cursor)
     , m_run(run)
 {
-    m_pool.setMaxThreadCount(2); // one judges, one compares
+    m_pool.setMaxThreadCount(2); // one for the checker, one for the comparison
     setPlaysPuzzles(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, [this] {
@@ -98,7 +98,7 @@ void LessonPlayer::followLink(const std::string& requested)
     setAnimated(!m_theme.reducedMotion());
     const auto acts = lessons::handleSidebarInput(*this, requested);
     executeOutput();
-    // The first act may begin a branch at the cursor. The others follow it there.
+    // The first act may fork a branch at the cursor. Later acts apply at the end of that branch.
     for (auto at = m_sharedCursor.event(); const auto& line : acts) {
         m_run.act(line, std::exchange(at, trace::newestEvent));
     }

@@ -21,7 +21,7 @@ namespace {
 constexpr int refreshInterval = 100; ///< milliseconds
 constexpr Duration captionSpan = std::chrono::seconds(1);
 constexpr std::size_t buckets = 48;
-constexpr std::ptrdiff_t manyRequests = 100; ///< in the window
+constexpr std::ptrdiff_t manyRequests = 100; ///< the chart is hidden if its time window has fewer
 
 const analysis::metrics::PlotSeries* lineOf(const analysis::metrics::Plot& plot, const char* name)
 {
@@ -51,7 +51,7 @@ LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& ru
     refresh();
 }
 
-/// The time range from the previous text to the displayed moment.
+/// Returns the time range from the lesson's previous text to the displayed time.
 analysis::metrics::TimeWindow LoadChart::timeWindow() const
 {
     const auto& stops = m_player.outline().stops();
@@ -84,7 +84,8 @@ void LoadChart::refresh()
         hide();
         return;
     }
-    // One bucket of a curve holds too few requests for a number.
+    // One bucket of the curve has too few requests for a reliable value, so the caption is measured
+    // over a longer span.
     const auto span = std::min(captionSpan, seen.to - seen.from);
     const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
     m_span =

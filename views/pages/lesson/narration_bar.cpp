@@ -96,7 +96,8 @@ NarrationBar::NarrationBar(const common::theme::Theme& theme, common::theme::Cur
 
 void NarrationBar::refresh()
 {
-    // What an import tells is no lesson. It stands among the findings.
+    // Imported logs also contain narration, but they are not lessons. The findings panel shows that
+    // narration instead.
     if (m_player.isNarrating()
         || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)) {
         hide();

@@ -11,7 +11,7 @@ void restyle(QWidget& widget)
 {
     widget.style()->unpolish(&widget);
     widget.style()->polish(&widget);
-    QEvent changed(QEvent::StyleChange); // frames measure their padding again
+    QEvent changed(QEvent::StyleChange); // makes frames recompute their padding
     QCoreApplication::sendEvent(&widget, &changed);
     widget.updateGeometry();
 }

@@ -56,7 +56,8 @@ void WrappingButton::paintEvent(QPaintEvent*)
 
 QGridLayout* gridOf(const std::vector<WrappingButton*>& buttons)
 {
-    constexpr int longestBeside = 20; // letters of a button that shares its row
+    // Buttons share a row only if no text is longer than this number of characters.
+    constexpr int longestBeside = 20;
     const bool narrow = std::ranges::all_of(buttons, [](const WrappingButton* each) {
         return each->fontMetrics().horizontalAdvance(each->text())
             <= longestBeside * each->fontMetrics().averageCharWidth();

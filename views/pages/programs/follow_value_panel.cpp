@@ -275,7 +275,7 @@ void FollowValuePanel::listValues()
                          : (*m_valueTree)->ofCounter ? tr("of %1").arg(lost)
                                                      : tr("%1 missing").arg(lost));
     if (m_values->hasFocus() && m_values->lineEdit()->isModified()) {
-        return; // the person is typing
+        return; // the user is typing
     }
     m_values->clear();
     for (const auto value : (*m_valueTree)->lost) {
@@ -286,7 +286,7 @@ void FollowValuePanel::listValues()
     m_values->setEditText(text);
 }
 
-/// In the order of time; the nodes that nothing has reached come last.
+/// Lists the value's propagation steps in time order. Nodes that the value never reached come last.
 void FollowValuePanel::listSteps()
 {
     const QSignalBlocker quiet(m_steps);
@@ -316,7 +316,7 @@ void FollowValuePanel::listSteps()
     }
 }
 
-/// Lets the timeline show the messages of the story.
+/// Zooms the timeline to the messages that propagated the value.
 void FollowValuePanel::showInterval()
 {
     if (!*m_valueTree || !m_run.trace()) {

@@ -44,7 +44,7 @@ ResultStrip::ResultStrip(const common::theme::Theme& theme, QWidget* parent)
 
 void ResultStrip::setContent(Content content)
 {
-    // Many targets fill their line.
+    // More than two targets fill their line, so the metrics move into the status text.
     if (content.targets.size() > 2) {
         for (const auto& each : std::exchange(content.metrics, {})) {
             content.statusText +=

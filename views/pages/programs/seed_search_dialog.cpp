@@ -109,7 +109,7 @@ void SeedSearchDialog::startSearch()
     }
     real::programs::SearchOptions wishes;
     wishes.seeds = static_cast<std::uint32_t>(m_seeds->value());
-    wishes.seedTime = std::chrono::hours(24); // the person can stop it
+    wishes.seedTime = std::chrono::hours(24); // no practical limit; the user can stop the search
     m_cancelled = false;
     m_found.reset();
     m_thread = std::thread([this, scenario, wishes] {

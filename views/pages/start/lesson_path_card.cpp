@@ -21,7 +21,7 @@ namespace {
 
 constexpr int frameTime = 40; ///< in milliseconds
 constexpr int framesOfMessage = 20;
-constexpr int messagesShown = 4; ///< there and back, twice
+constexpr int messagesShown = 4; ///< two round trips
 
 } // namespace
 

@@ -1,4 +1,4 @@
-// The few settings that "New run" shows before the others are unfolded.
+// The main settings, which the "New run" dialog shows before the user expands the full list.
 
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
@@ -125,7 +125,7 @@ ProtocolInfo protocolOfCard(const node::Card& card,
 
 void prepareMainFields(ProtocolInfo& protocol)
 {
-    // The prefix keeps a label apart from the same word in a node's state.
+    // The prefix lets a label have a different translation than the same word in a node's state.
     const auto translated = [id = protocol.id.toStdString()](const QString& label) {
         const auto key = QStringLiteral("choice/") + label;
         const auto text = common::run::ProtocolTranslations::text(id, key.toStdString());
@@ -184,7 +184,8 @@ QString NewRunDialog::firstRequest() const
 
 QString NewRunDialog::proposalOfForm() const
 {
-    // An injected bug chooses its settings from the protocol's defaults.
+    // An injected bug derives its settings from the protocol's defaults, so the values for single
+    // messages are not applied in that case.
     const auto& protocol = currentProtocol();
     auto values = hasTraffic() || m_injectedBug->currentIndex() > 0 ? std::map<QString, QString>()
                                                                     : protocol.forSingleMessages;
@@ -193,7 +194,8 @@ QString NewRunDialog::proposalOfForm() const
             values.insert(option->proposes.begin(), option->proposes.end());
         }
     }
-    if (m_regions->currentIndex() > 0) { // These regions place the nodes.
+    // The regions that the user has chosen override the proposed regions.
+    if (m_regions->currentIndex() > 0) {
         values.erase(QStringLiteral("regions"));
     }
     const auto isValid = [cluster = clusterLine() + u' ' + m_added](const QString& words) {
@@ -202,14 +204,16 @@ QString NewRunDialog::proposalOfForm() const
     };
     QString words;
     for (const auto& [name, value] : values) {
-        // For example, proposed weights no longer fit if the user changes the number of nodes.
+        // Skip a proposed value that makes the cluster invalid. For example, proposed weights no
+        // longer fit if the user changes the number of nodes.
         const auto more = words + u' ' + name + u'=' + value;
         words = !m_typed.contains(rowOf(name)) && isValid(more) ? more : words;
     }
     return words.trimmed();
 }
 
-/// The scenario gets only the values that the run would not have anyway.
+/// Applies an option of a main field. Only values that differ from the defaults end up in the
+/// scenario.
 void NewRunDialog::chooseOption(const MainField& field, const MainOption& option)
 {
     clearErrors();
@@ -223,7 +227,8 @@ void NewRunDialog::chooseOption(const MainField& field, const MainOption& option
     }
 }
 
-/// The table holds the values. These fields are a second view of some of its rows.
+/// Creates the main fields. The settings table stores the values, and each main field is a second
+/// view of some of its rows.
 void NewRunDialog::makeMainFields(const ProtocolInfo& protocol)
 {
     for (auto* widget : std::exchange(m_mainFields, {})) {
@@ -272,7 +277,8 @@ void NewRunDialog::makeMainFields(const ProtocolInfo& protocol)
 
 void NewRunDialog::refreshMainFields()
 {
-    // Settings are remembered, so a folded one must not change the run unnoticed.
+    // Track the edited settings that are hidden while the list is collapsed. Settings are
+    // remembered between runs, so a hidden setting could otherwise change the run unnoticed.
     auto folded = m_typed;
     for (std::size_t i = 0; i < m_mainFields.size(); ++i) {
         const auto& field = currentProtocol().mainFields[i];
@@ -312,7 +318,8 @@ void NewRunDialog::showAllSettings(bool all)
     layout()->activate();
     resize(all ? unfoldedSize.boundedTo(room.size())
                : QSize(foldedWidth, minimumSizeHint().height()));
-    if (isVisible()) { // Its buttons must stay on the screen.
+    // Keep the dialog's buttons on the screen.
+    if (isVisible()) {
         const auto frame = frameGeometry().size();
         move(std::max(room.left(), std::min(x(), room.right() - frame.width())),
              std::max(room.top(), std::min(y(), room.bottom() - frame.height())));

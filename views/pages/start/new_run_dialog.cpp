@@ -28,7 +28,7 @@ using common::theme::Space;
 
 namespace {
 
-/// A value with blanks is one word of the scenario only in quotes.
+/// Quotes a value that contains spaces, so that the scenario parser reads it as one word.
 QString asWord(const QString& value)
 {
     auto text = value.trimmed();
@@ -81,7 +81,7 @@ QString valueIn(const std::vector<scenario::parser::Setting>& settings, const QS
     return found != settings.end() ? q(found->value) : otherwise;
 }
 
-/// Edits a value in a list, if its item has choices.
+/// Edits a value with a combo box if the item has a list of choices.
 class ChoiceDelegate final : public QStyledItemDelegate
 {
 public:
@@ -193,8 +193,8 @@ NewRunDialog::NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent)
     }
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(go, &QPushButton::clicked, this, [this] {
-        m_settings->setCurrentItem(
-            nullptr); // a shortcut leaves the value that is typed in its editor
+        // Commit the open cell editor, because a keyboard shortcut leaves the typed value in it.
+        m_settings->setCurrentItem(nullptr);
         if (!showFirstError()) {
             emit runRequested(scenario());
         }
@@ -301,7 +301,7 @@ QLayout* NewRunDialog::makeStartOptions()
     load->addWidget(m_traffic);
     load->addWidget(m_rate);
     load->addStretch(1);
-    // The details of each way stand below its text.
+    // The details of each start option are indented below that option.
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(0);
     grid->setColumnMinimumWidth(0, 24);
@@ -424,8 +424,8 @@ NewRunSettings NewRunDialog::savedSettings() const
             m_manual->isChecked()};
 }
 
-/// Shows the settings that the chosen mistake needs, and those that the card proposes. What the
-/// person has typed stays.
+/// Shows the settings that the chosen injected bug needs, and the settings that the protocol card
+/// proposes. Values that the user has typed are kept.
 void NewRunDialog::proposeDefaults()
 {
     if (m_protocols.empty()) {
@@ -504,7 +504,8 @@ QString NewRunDialog::scenario() const
             lines << QStringLiteral("at %1 request %2")
                          .arg(QLatin1String(scenario::parser::timeOfFirstRequest), firstRequest());
             for (const auto& field : currentProtocol().mainFields) {
-                // These lines name nodes and shards, which other settings may not have.
+                // These lines name specific nodes and shards, which may not exist if the user has
+                // changed other settings.
                 if (const auto* option = currentOption(field);
                     option != nullptr && typedSettings().size() <= std::ssize(option->values)) {
                     lines << option->afterFirstRequest;

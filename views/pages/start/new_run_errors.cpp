@@ -1,4 +1,4 @@
-// "New run" shows an invalid setting at its field.
+// Shows the error of an invalid setting next to its field in the "New run" dialog.
 
 #include "engine/scenario/parser/plan.h"
 #include "views/common/run/error_text.h"
@@ -17,7 +17,8 @@ bool NewRunDialog::showFirstError()
     const auto showAt = [&](const QString& name, const Error& error) {
         return showError(name, common::run::errorMessage(error, protocol));
     };
-    // An unclosed quote or bracket extends over the later settings, so each is parsed alone first.
+    // An unclosed quote or bracket would swallow the later settings, so each setting is first
+    // parsed on its own.
     for (const auto& setting : typedSettings()) {
         const auto alone = scenario::parser::parseScenario("cluster any " + setting.toStdString());
         if (!alone) {

@@ -31,7 +31,7 @@ namespace {
 
 constexpr int fileRole = Qt::UserRole;
 constexpr int pathRole = Qt::UserRole + 1;
-constexpr int narrowest = 142; ///< of a card, in pixels
+constexpr int narrowest = 142; ///< the minimum width of a card, in pixels
 constexpr int maxColumns = 6;
 constexpr int maxRecentFiles = 5;
 constexpr int minListHeight = 150;
@@ -46,7 +46,7 @@ QLabel* label(const QString& text, const char* kind, QWidget* parent)
     return made;
 }
 
-/// The page's own background stays visible.
+/// Wraps the content in a transparent scroll area, so that the page's background stays visible.
 QScrollArea* scrollable(QWidget* content)
 {
     auto* area = new QScrollArea(content->parentWidget());
@@ -155,7 +155,8 @@ QWidget* StartPage::makeLessonArea()
     connect(m_lessons, &QTreeWidget::itemClicked, this, &StartPage::openLesson);
     m_lessons->installEventFilter(this);
     makeTopics();
-    // The scroll area adds up size hints. That of a layout includes the list's minimum height.
+    // The scroll area adds up size hints. The lists get their own layout, because a layout's size
+    // hint includes their minimum height.
     auto* lists = new QVBoxLayout;
     lists->addWidget(m_lessons);
     lists->addWidget(m_topics);
@@ -199,7 +200,7 @@ void StartPage::makeTopics()
     m_topics->setGridSize(topicSize);
     m_topics->setCursor(Qt::PointingHandCursor);
     m_topics->hide();
-    // Postponed: the key that chooses a topic must not open its first lesson too.
+    // The search is deferred, so that the key that chooses a topic does not also open a lesson.
     const auto look = [this](const QListWidgetItem* item) {
         QTimer::singleShot(0, this, [this, topic = item->text()] {
             m_search->setText(topic);
@@ -210,7 +211,8 @@ void StartPage::makeTopics()
     connect(m_topics, &QListWidget::itemActivated, this, look);
 }
 
-/// In Chinese, the English terms follow: textbooks give both.
+/// Lists the topics of all lessons. In Chinese, the English terms follow the Chinese terms, because
+/// textbooks use both.
 void StartPage::listTopics()
 {
     const bool chinese = QLocale().language() == QLocale::Chinese;
@@ -265,7 +267,7 @@ void StartPage::setPaths(std::vector<LessonPathInfo> paths)
     selectPath(std::clamp(m_chosen, 0, std::max(static_cast<int>(m_paths.size()) - 1, 0)));
 }
 
-/// Qt scrolls to the current row of the list.
+/// Scrolls the page to the list of lessons. Qt makes the list's current row visible.
 void StartPage::scrollToLessons()
 {
     findChildren<QScrollArea*>().back()->ensureWidgetVisible(m_lessons, 0, Space::small);
@@ -326,7 +328,7 @@ const LessonInfo* StartPage::nextLesson() const
 
 const LessonPathInfo* StartPage::nextPath() const
 {
-    // The chosen path first, then the first one that has a lesson left.
+    // Prefer the chosen path. If it is finished, use the first path with an unfinished lesson.
     const auto left = [](const LessonPathInfo& path) {
         return path.nextLessonIndex() < static_cast<int>(path.lessons.size());
     };
@@ -498,7 +500,8 @@ bool StartPage::forwardInputMethod(QEvent& event)
     return false;
 }
 
-/// Letters go to the search, and the arrows to the lessons, whichever of them has the focus.
+/// Sends letters to the search field and arrow keys to the list of lessons, whichever of the two
+/// has the focus.
 bool StartPage::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_lessons && forwardInputMethod(*event)) {

@@ -24,7 +24,7 @@ PerspectiveLabel::PerspectiveLabel(const common::theme::Theme& theme, common::ru
     setWordWrap(true);
     setMinimumWidth(1);
     setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-    // Queued, because the link replaces the text that it stands in.
+    // The connection is queued, because activating a link replaces the text that contains it.
     connect(
         this, &QLabel::linkActivated, this,
         [this](const QString& node) { m_run.perspective().setObserver(NodeId(node.toUInt())); },
@@ -40,7 +40,7 @@ QString PerspectiveLabel::nameOf(NodeId node) const
     return q(m_run.trace()->about().nameOf(node));
 }
 
-/// Returns "leader, term 2" or "crashed".
+/// Returns a short description of the node's status, such as "leader, term 2" or "crashed".
 QString PerspectiveLabel::conditionOf(const trace::NodeState& node) const
 {
     if (node.life != trace::Life::Up) {

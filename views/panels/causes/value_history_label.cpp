@@ -36,7 +36,7 @@ ValueHistoryLabel::ValueHistoryLabel(const common::theme::Theme& theme, common::
     setWordWrap(true);
     setMinimumWidth(1);
     setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-    // Queued, because a link replaces the text that it stands in.
+    // The connection is queued, because activating a link replaces the text that contains it.
     connect(this, &QLabel::linkActivated, this, &ValueHistoryLabel::followLink,
             Qt::QueuedConnection);
     connect(&run.valueHistory(), &common::run::ValueHistoryModel::changed, this,
@@ -106,7 +106,7 @@ QString ValueHistoryLabel::summaryOf(const render::ValueChange& change) const
     return QStringLiteral("%1 → %2").arg(sampleText(before), sampleText(after));
 }
 
-/// Returns what made a step happen: its message, or its timer.
+/// Describes the trigger of a step: the delivered message or the timer.
 QString ValueHistoryLabel::triggerOf(EventId event) const
 {
     const auto& trace = *m_run.trace();

@@ -38,11 +38,11 @@ ChartFrame::ChartFrame(const common::theme::Theme& theme, ChartTopic topic, QWid
     m_more = new QToolButton(this); // created after the plot, so that Tab reaches it next
     setObjectName(QStringLiteral("chart"));
     setAutoFillBackground(true);
-    m_title->setToolTip(
-        plainTooltip(ChartFormatter::hint(m_topic))); // the plot itself shows values as its tooltip
+    // The hint goes on the title, because the plot's own tooltip shows values.
+    m_title->setToolTip(plainTooltip(ChartFormatter::hint(m_topic)));
     m_unit->setProperty("kind", "muted");
     m_unit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    // the title takes precedence
+    // The unit label shrinks first, so that the title stays readable.
     m_unit->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_legend->setTextFormat(Qt::RichText);
     m_legend->setWordWrap(true);

@@ -214,7 +214,7 @@ ChartFormatter::AxisUnit ChartFormatter::axisUnit(ValueUnit scale, double maximu
 {
     switch (scale) {
     case ValueUnit::Time:
-        // Without any duration, use the most common unit.
+        // If there are no durations to show, use milliseconds, the most common unit.
         return maximum <= 0  ? AxisUnit{QStringLiteral("ms"), 1e6}
             : maximum < 1e3  ? AxisUnit{QStringLiteral("ns"), 1}
             : maximum < 1e6  ? AxisUnit{QStringLiteral("µs"), 1e3}

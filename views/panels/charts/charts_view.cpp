@@ -53,7 +53,8 @@ ChartsView::ChartsView(const common::theme::Theme& theme, common::theme::Cursor&
     m_throttleTimer.setSingleShot(true);
     m_throttleTimer.setInterval(interval);
     connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
-        // A covered window is visible to Qt. Real nodes would keep it busy for hours.
+        // Qt reports a fully covered widget as visible. Skip the measurement in that case, because
+        // a run of real nodes would keep it going for hours.
         if (m_run.showsRealNodes() && isVisible() && visibleRegion().isEmpty()) {
             m_throttleTimer.start(std::chrono::seconds(1));
         } else {
@@ -133,7 +134,7 @@ void ChartsView::makeHeader()
     column->addWidget(m_scroll, 1);
 }
 
-/// Moves buttons without room to a menu.
+/// Moves the header's buttons into a menu if they do not fit.
 void ChartsView::collapseHeader()
 {
     int requested = m_choice->sizeHint().width() + 2 * Space::small;
@@ -174,7 +175,7 @@ std::string ChartsView::protocol() const
     return m_run.trace() ? m_run.trace()->about().card.id : std::string();
 }
 
-/// Starts over for another run or branch.
+/// Discards the measurements and measures again, after the run or the branch has changed.
 void ChartsView::restart()
 {
     ++m_version;
@@ -345,7 +346,8 @@ void ChartsView::receiveMeasurements(const MeasurementsPtr& survey)
     for (auto* panel : m_panels) {
         panel->setMeasurements(survey);
     }
-    // A run in progress is always slightly ahead of the measurement.
+    // The measurement always lags slightly behind a running run, so progress from 95 % is not
+    // shown.
     const auto all = m_run.eventCount();
     const auto percent = all > 0 ? 100 * survey->events / all : 100;
     m_progress->setText(percent < 95 ? tr("measuring, %1 %").arg(percent) : QString());

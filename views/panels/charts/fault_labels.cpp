@@ -10,7 +10,7 @@ std::vector<std::optional<double>> placeLabels(const std::vector<FaultLabel>& ma
                                                double right)
 {
     constexpr double gap = 3;
-    // The gravest come first, and of those the latest.
+    // Place the most severe faults first. Among equally severe faults, place the latest first.
     std::vector<std::size_t> order(marks.size());
     std::iota(order.rbegin(), order.rend(), 0);
     std::ranges::stable_sort(order, {}, [&](std::size_t i) { return -marks[i].weight; });

@@ -7,7 +7,8 @@ namespace lightcone::panels::charts {
 
 namespace {
 
-/// The number of events between two updates; takes a few tenths of a second.
+/// The number of events that are measured between two updates. One batch takes a few tenths of a
+/// second.
 constexpr std::uint64_t eventsPerBatch = 1'000'000;
 constexpr int readingsAtOnce = 24;
 
@@ -21,11 +22,12 @@ const ChartData* Measurements::chartFor(const ChartTopic& topic) const
 
 namespace {
 
-/// State that is kept between two requests.
+/// Computes measurements incrementally, and keeps its state between requests.
 class MeasurementBuilder
 {
 public:
-    /// Measures the next part. Returns the results so far and whether more is to be measured.
+    /// Measures the next batch and returns the results so far. Their `complete` flag is false if
+    /// more remains to be measured.
     template <class Stale>
     MeasurementsPtr make(const MeasureRequest& order, Stale stale)
     {
@@ -63,13 +65,15 @@ public:
     }
 
 private:
-    /// At least slightly more than zero, so that an empty run has an axis.
+    /// Returns the end of the time axis. It is at least 1 ms after the beginning, so that an empty
+    /// run also has an axis.
     static Instant endOf(const Measurements& survey)
     {
         return std::max(survey.now, survey.begin + Duration(1'000'000)) + Duration(1);
     }
 
-    /// Reading states is slow, so results are updated in between.
+    /// Samples the next few gauge values. Returns true when all have been sampled. Reading node
+    /// states is slow, so partial results are published between calls.
     template <class Stale>
     bool read(const MeasureRequest& order, const analysis::metrics::TimeBuckets& cut, Stale stale)
     {

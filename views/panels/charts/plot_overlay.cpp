@@ -12,14 +12,14 @@
 #include <utility>
 #include <vector>
 
-// What is painted on top of the lines.
+// Paints the labels, markers and readout on top of a plot's lines.
 namespace lightcone::panels::charts {
 
 using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
-/// 0, 90, 99, …: as many as fit, always including the last.
+/// Paints the percentile labels (0 %, 90 %, 99 %, …) that fit. The last label is always painted.
 void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
 {
     static const std::array<QLatin1String, 6> percents{
@@ -47,8 +47,8 @@ void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
     }
 }
 
-/// Paints the same labels as the timeline's ruler. If two would look alike, the second shows its
-/// difference from the first.
+/// Paints the same time labels as the timeline's ruler. If two adjacent labels would be equal, the
+/// second shows its offset from the first.
 void PlotView::paintTimes(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Data, FontSize::tiny));
@@ -100,7 +100,7 @@ void PlotView::drawForeground(QPainter* painter, const QRectF& rect)
     painter->restore();
 }
 
-/// Says in an empty plot what is missing.
+/// Paints a text that explains why the plot is empty.
 void PlotView::paintEmptyReason(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Ui, FontSize::tiny));
@@ -109,7 +109,7 @@ void PlotView::paintEmptyReason(QPainter& painter, const QRectF& area) const
                      emptyReason());
 }
 
-/// The timeline's range, and the selection in progress.
+/// Shades the range that the timeline shows, and the range that the user is selecting.
 void PlotView::paintIntervals(QPainter& painter, const QRectF& area) const
 {
     if (m_band) {
@@ -128,7 +128,7 @@ void PlotView::paintIntervals(QPainter& painter, const QRectF& area) const
     }
 }
 
-/// The visible marks from left to right. Marks that both runs have appear once.
+/// Returns the visible fault markers from left to right. A marker that both runs have appears once.
 std::vector<PlotView::FaultMarker> PlotView::faultMarkersIn(const QRectF& area) const
 {
     std::vector<FaultMarker> shown;
@@ -151,7 +151,7 @@ std::vector<PlotView::FaultMarker> PlotView::faultMarkersIn(const QRectF& area) 
     return shown;
 }
 
-/// Texts above the plot, where there are no lines.
+/// Paints the fault markers. Their labels go above the plot, where they cover no lines.
 void PlotView::paintFaultMarkers(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Ui, FontSize::tiny));
@@ -159,7 +159,8 @@ void PlotView::paintFaultMarkers(QPainter& painter, const QRectF& area) const
     auto marks = faultMarkersIn(area);
     std::vector<FaultLabel> labels;
     std::size_t kept = 0;
-    for (auto& mark : marks) { // the gravest stands for all that share a pixel
+    // Of the markers that share a pixel, keep only the most severe.
+    for (auto& mark : marks) {
         if (kept == 0 || mark.x - marks[kept - 1].x >= 1) {
             std::swap(marks[kept++], mark);
         } else if (mark.weight > marks[kept - 1].weight) {
@@ -205,7 +206,7 @@ void PlotView::paintReadout(QPainter& painter, const QRectF& area) const
     const double height = viewport()->height();
     const auto fit = std::max(1, static_cast<int>((height - 10) / painter.fontMetrics().height()));
     QRectF box(*m_hover + 8, area.top() + 4, 0, 0);
-    std::vector<std::pair<QString, double>> columns; ///< with their widths
+    std::vector<std::pair<QString, double>> columns; ///< each column's text and width
     for (qsizetype i = 0; i < lines.size(); i += fit) {
         const auto words = lines.mid(i, fit).join(QLatin1Char('\n'));
         const auto size =

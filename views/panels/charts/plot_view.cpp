@@ -21,8 +21,8 @@ using render::Typeface;
 
 namespace {
 
-constexpr double clickReach = 4; ///< the longest mouse movement, in pixels, that still counts as a
-                                 ///< click
+/// The longest mouse movement, in pixels, that still counts as a click.
+constexpr double clickReach = 4;
 constexpr std::size_t maxLineParts = 80;
 
 double countOf(Instant at)
@@ -36,7 +36,8 @@ double ninesOf(double share)
     return share >= 1 ? percentileNines : std::min(-std::log10(1 - share), percentileNines);
 }
 
-/// A round step (1, 2 or 5 times a power of ten), so that at most four cover the range.
+/// Returns a round tick step (1, 2, 2.5 or 5 times a power of ten), such that at most four steps
+/// cover the range.
 double stepFor(double maximum, bool whole = false)
 {
     if (whole && maximum <= 4) {
@@ -82,7 +83,7 @@ PlotView::PlotView(const common::theme::Theme& theme, ChartTopic topic, QWidget*
     m_logY->setLabelFormat(QStringLiteral("%g"));
     m_y->setLabelFormat(QStringLiteral("%g"));
     m_logY->hide();
-    // labels are painted by this class; Qt's have evenly spaced values with six digits
+    // This class paints the labels itself. Qt's labels would be evenly spaced six-digit values.
     m_x->setLabelsVisible(false);
     applyTheme();
     connect(&theme, &common::theme::Theme::changed, this, [this] {
@@ -163,8 +164,8 @@ render::ColorRole PlotView::colorRoleOf(const std::string& line)
     const auto place = m_colorIndexes.emplace(line, m_colorIndexes.size()).first->second;
     if (m_topic.kind == ChartTopic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput) {
-        return place % 2 == 0 ? ColorRole::Cursor
-                              : ColorRole::Calm; // a failure, as in the timeline
+        // The lines of the throughput chart alternate between two colours.
+        return place % 2 == 0 ? ColorRole::Cursor : ColorRole::Calm;
     }
     return colors.at(place % colors.size());
 }
@@ -175,7 +176,7 @@ void PlotView::collectLines(const Measurements& survey, const ChartData& figure,
         return std::ranges::none_of(line.values, [](double each) { return each > 0; });
     };
     const bool anything = !std::ranges::all_of(figure.lines, isZero);
-    // The parts of "done" are drawn in its place.
+    // If "done" is split into "succeeded" and failure lines, draw those lines instead of "done".
     const bool hasParts = m_topic.kind == ChartTopic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput
         && std::ranges::count(figure.lines, std::string(analysis::metrics::succeededRequests),
@@ -208,7 +209,8 @@ void PlotView::collectLines(const Measurements& survey, const ChartData& figure,
             }
             stroke.parts.resize(1);
         }
-        // Lines without any value are hidden, unless all are.
+        // Hide a line whose values are all zero. The exceptions are the main line of a plot, and
+        // any other chart in which all lines are zero.
         const bool isMain =
             hasParts ? line.name == analysis::metrics::succeededRequests : place == 0;
         const bool needed = m_topic.kind == ChartTopic::Kind::Plot ? isMain : !anything;
@@ -306,7 +308,8 @@ void PlotView::updateSeries()
 {
     std::size_t used = 0;
     auto* y = m_log ? static_cast<QAbstractAxis*>(m_logY) : m_y;
-    // If lines overlap, the first one of the legend is on top, and both runs stay visible.
+    // Draw in reverse legend order, so that the legend's first line is on top. Dashed lines are
+    // drawn last, so that both compared runs stay visible where they overlap.
     std::vector<const PlotLine*> order;
     for (auto stroke = m_plotLines.rbegin(); stroke != m_plotLines.rend(); ++stroke) {
         order.push_back(&*stroke);
@@ -445,7 +448,8 @@ QStringList PlotView::readout(double x) const
     }
     const auto at = instantAt(x);
     QStringList lines{QString::fromStdString(toText(at))};
-    constexpr qsizetype maxLines = 5; // some faults have no room for their labels
+    // The readout also lists nearby faults, because not every fault has room for a label.
+    constexpr qsizetype maxLines = 5;
     for (const auto& mark : faultMarkersIn(chart()->plotArea())) {
         if (std::abs(mark.x - x) <= 4 && lines.size() < maxLines) {
             lines << mark.text.left(40);
@@ -528,7 +532,7 @@ void PlotView::keyPressEvent(QKeyEvent* event)
         return;
     }
     if (moves) {
-        // A large step with Ctrl, otherwise one or two pixels.
+        // Move by a twentieth of the plot with Ctrl, and otherwise by two pixels.
         const auto step = event->modifiers().testFlag(Qt::ControlModifier) ? area.width() / 20 : 2;
         const auto start =
             m_hover.value_or(m_moment && hasTimeAxis() ? xOf(*m_moment) : area.center().x());

@@ -28,7 +28,8 @@ std::vector<std::size_t> pairEqualLines(const QString& from, const QString& to)
     return paired;
 }
 
-/// A failed action, `let` or `until` ends the scenario, whereas a failed expectation does not.
+/// Returns a diagnostic for the lines that a failure has skipped. A failed action, `let` or `until`
+/// ends the scenario, whereas a failed expectation does not.
 std::optional<Diagnostic> linesSkippedBy(const Diagnostic& failure,
                                          const scenario::parser::Scenario& written)
 {

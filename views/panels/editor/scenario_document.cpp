@@ -18,7 +18,7 @@ ScenarioDocument::ScenarioDocument(common::run::RunView& run, QObject* parent)
     m_pause.setSingleShot(true);
     m_pause.setInterval(std::chrono::milliseconds(300));
     connect(&m_pause, &QTimer::timeout, this, &ScenarioDocument::simulate);
-    // FileCommands has asked what to do with the text.
+    // When another run opens, FileCommands has already asked the user about any unsaved text.
     connect(&run, &common::run::RunView::opened, this, [this] {
         m_awaited.reset();
         m_reloadedWork.clear();
@@ -34,7 +34,8 @@ bool ScenarioDocument::isEditable() const
     return m_run.trace() && session::isEditable(m_run.snapshot().branch());
 }
 
-/// The result does not change while the branch only plays.
+/// Returns the user's changes to the current branch as text. Playing the branch does not change the
+/// result.
 std::string ScenarioDocument::workOfBranch() const
 {
     const auto text = isEditable() ? m_run.session().toScenarioText() : fail({});
@@ -138,8 +139,9 @@ void ScenarioDocument::handleBranchChange()
     }
 }
 
-/// Only a command can change the text of a branch. A command that only plays must not rewrite
-/// the text, or a line that has just failed would become a comment and lose its mark.
+/// Rereads the branch's text when a session command has changed it. A command that only plays must
+/// not rewrite the text. Otherwise a line that has just failed would become a comment and lose its
+/// error mark.
 void ScenarioDocument::handleRunChange()
 {
     const auto commands = m_run.snapshot().commands;
@@ -276,7 +278,8 @@ void ScenarioDocument::discardEdits()
 void ScenarioDocument::simulate()
 {
     if (m_awaited && m_run.snapshot().commands < m_run.session().commandsQueued()) {
-        m_pause.start(); // the edit before this one is its parent
+        // Retry later: this edit builds on the previous edit, which is still being applied.
+        m_pause.start();
         return;
     }
     startJob([this, branch = m_run.snapshot().branch(),

@@ -28,10 +28,11 @@ public:
 protected:
     void highlightBlock(const QString& text) override
     {
-        // By Token::Kind.
+        // The colours are indexed by Token::Kind.
         constexpr std::array colors{ColorRole::Text, ColorRole::Strong, ColorRole::Bad,
                                     ColorRole::Calm, ColorRole::Good,   ColorRole::Muted};
-        const auto line = text.toLatin1().toStdString(); // one byte for each of Qt's positions
+        // Latin-1 has one byte per QChar, so token offsets equal Qt's text positions.
+        const auto line = text.toLatin1().toStdString();
         bool inText = previousBlockState() == 1;
         for (const auto& token : scenario::parser::tokensOf(line, inText)) {
             setFormat(static_cast<int>(token.text.data() - line.data()),
@@ -128,7 +129,7 @@ void ScenarioEdit::resizeEvent(QResizeEvent* event)
     QPlainTextEdit::resizeEvent(event);
     layOutLineNumbers();
     if (event->size().height() < event->oldSize().height()) {
-        ensureCursorVisible(); // the list of errors has opened
+        ensureCursorVisible(); // the editor shrinks when the error list opens
     }
 }
 
@@ -160,7 +161,7 @@ void ScenarioEdit::paintLineNumbers()
     }
 }
 
-/// Without typing to take back, Undo and Redo are those of the session.
+/// Leaves the Undo and Redo keys to the session if the editor has no typing to undo or redo.
 bool ScenarioEdit::event(QEvent* event)
 {
     if (event->type() == QEvent::ShortcutOverride) {
@@ -173,7 +174,8 @@ bool ScenarioEdit::event(QEvent* event)
     return QPlainTextEdit::event(event);
 }
 
-/// Tab takes a word. Enter takes only a chosen one; otherwise it ends the line.
+/// Paints the line numbers, and handles keys in the completion popup. Tab inserts a completion.
+/// Enter inserts a completion only if the user has selected one, and otherwise starts a new line.
 bool ScenarioEdit::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Paint && watched == m_numbers) {
@@ -200,7 +202,7 @@ bool ScenarioEdit::eventFilter(QObject* watched, QEvent* event)
 
 void ScenarioEdit::keyPressEvent(QKeyEvent* event)
 {
-    // Input methods take Ctrl+Space, so Alt+/ also asks for completions.
+    // Input methods often intercept Ctrl+Space, so Alt+/ also requests completions.
     const bool isAsked = event->keyCombination() == (Qt::CTRL | Qt::Key_Space)
         || (event->key() == Qt::Key_Slash && event->modifiers().testFlag(Qt::AltModifier));
     if (!isAsked) {

@@ -47,7 +47,7 @@ void ScenarioPane::build()
     m_edit->show();
     setFocusProxy(m_edit);
 
-    // New colours count as a change too.
+    // Qt also emits textChanged for new syntax colours, so compare the text itself.
     connect(m_edit, &QPlainTextEdit::textChanged, this, [this] {
         const auto text = m_edit->toPlainText();
         if (std::exchange(m_plain, text) != text && !m_isFilling) {
@@ -110,7 +110,7 @@ void ScenarioPane::showPreview(const QString& text, int line)
     }
 }
 
-/// Brings the first change into view.
+/// Shows the text, and scrolls to the first line that has changed.
 void ScenarioPane::showText(const QString& text)
 {
     if (std::exchange(m_shown, text) == text) {

@@ -27,7 +27,8 @@ using common::theme::Space;
 
 namespace {
 
-/// A live run has the time of day, which people can look up in their own logs.
+/// Returns the time to show in a row. A live run shows the time of day, which users can look up in
+/// their own logs.
 QString timeOfRow(const trace::Trace& trace, Instant at)
 {
     const auto local = common::run::localTime(trace, at);
@@ -35,7 +36,7 @@ QString timeOfRow(const trace::Trace& trace, Instant at)
                            : local.section(u'.', 0, 0);
 }
 
-/// None for an episode whose events are gone.
+/// Returns the event that identifies the entry, or no event if the episode's events were dropped.
 EventId identityOf(const explain::incidents::RunOutline::Entry& entry)
 {
     const auto* episode = std::get_if<explain::episodes::Episode>(&entry);
@@ -109,7 +110,7 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
     connect(bar, &QScrollBar::valueChanged, this,
             [this](int value) { m_followsEnd = value >= endOfScroll(); });
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar] {
-        // The rows get their places only after the range has changed.
+        // The call is deferred, because the rows are positioned only after the range has changed.
         QTimer::singleShot(0, this, [this, bar, follows = m_followsEnd] {
             if (follows) {
                 bar->setValue(std::max(bar->value(), endOfScroll()));
@@ -140,7 +141,8 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
 
 EpisodeList::~EpisodeList() = default;
 
-/// A last row that is taller than the list keeps its headline in sight.
+/// Returns the scroll position that shows the last row. If that row is taller than the list, its
+/// headline stays visible.
 int EpisodeList::endOfScroll() const
 {
     const auto end = m_scroll->verticalScrollBar()->maximum();
@@ -193,7 +195,7 @@ QString EpisodeList::currentStatusText() const
 void EpisodeList::invalidate()
 {
     m_stale = true;
-    // A live run often gets a new trace. Its rows stay until that is being told.
+    // A live run often gets a new trace. Keep the old rows until the new trace has an episode log.
     const bool waits = m_run.showsRealNodes() && !m_run.episodeLog() && !m_rows.empty();
     if (!m_throttleTimer.isActive() && isVisible() && !waits) {
         refresh();
@@ -217,14 +219,15 @@ void EpisodeList::addRow()
     const auto place = m_rows.size();
     auto* row = m_rows.emplace_back(new EpisodeRow(m_theme, m_scroll->widget()));
     m_list->insertWidget(static_cast<int>(place), row);
-    // A new widget would get the focus last in the whole window.
+    // By default, a new widget would come last in the tab order of the whole window.
     QWidget* before = this;
     for (auto* link : row->findChildren<QWidget*>()) {
         link->setFocusPolicy(Qt::TabFocus);
         setTabOrder(std::exchange(before, link), link);
     }
     for (auto* label : row->findChildren<QLabel*>()) {
-        label->setFocusPolicy(Qt::NoFocus); // it gets the focus only in the current row
+        // A label accepts the focus only while its row is the current row.
+        label->setFocusPolicy(Qt::NoFocus);
     }
     connect(row, &EpisodeRow::chosen, this, [this, place] { activateRow(place); });
     connect(row, &EpisodeRow::messagesRequested, this, [this, place] {
@@ -276,7 +279,7 @@ const explain::incidents::Incident* EpisodeList::incidentOf(std::size_t row) con
     return row < all.size() ? std::get_if<explain::incidents::Incident>(&all[row]) : nullptr;
 }
 
-/// Of an incident, the first one that it tells.
+/// Returns the row's episode. For an incident, returns its first episode.
 const explain::episodes::Episode* EpisodeList::episodeOf(std::size_t row) const
 {
     const auto& all = m_shown->entries;
@@ -288,7 +291,8 @@ const explain::episodes::Episode* EpisodeList::episodeOf(std::size_t row) const
     return row < all.size() ? &std::get<explain::episodes::Episode>(all[row]) : nullptr;
 }
 
-/// Of several faults, each has its link in the table.
+/// Returns the fault that the row offers to rerun without, if any. An incident with several faults
+/// returns none, because each fault has its own link in the table.
 EventId EpisodeList::undoableActOf(std::size_t row) const
 {
     const auto* incident = incidentOf(row);
@@ -300,8 +304,8 @@ EventId EpisodeList::undoableActOf(std::size_t row) const
     return isFault && episode->act && m_canUndo(episode->act) ? episode->act : EventId{};
 }
 
-/// Of the current incident, or else of the newest one. An open one is measured only while the run
-/// stands still, because its figures would always be out of date.
+/// Shows the cost table of the current incident, or else of the newest incident. An ongoing
+/// incident is measured only while the run is paused, because its metrics would always be outdated.
 void EpisodeList::showTable(const render::Vocabulary& vocabulary)
 {
     auto row = currentRow();
@@ -345,7 +349,7 @@ void EpisodeList::refresh()
     while (m_rows.size() > all.size()) {
         m_rows.back()->hide();
         m_list->removeWidget(m_rows.back());
-        m_rows.back()->deleteLater(); // its own click may have led here
+        m_rows.back()->deleteLater(); // this call may come from a click on the row
         m_rows.pop_back();
     }
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -370,7 +374,7 @@ void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episode
                                     const render::Vocabulary& vocabulary)
 {
     QStringList sentences;
-    // The present could reveal the answer to an open question.
+    // Hide the current status during a lesson's question, because it could reveal the answer.
     if (episodeLog != nullptr && episodeLog->last && !m_run.snapshot().question) {
         for (const auto& sentence : explain::episodes::formatClusterStatus(
                  *episodeLog, m_run.trace()->about(), vocabulary)) {
@@ -385,7 +389,7 @@ void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episode
     m_currentStatus->setText(withNonBreakingDurations(sentences.join(u' ')));
     m_when->setVisible(!sentences.isEmpty());
     m_currentStatus->setVisible(!sentences.isEmpty());
-    // Checks say nothing of health, so none is green below an alarm.
+    // Passed checks do not imply a healthy cluster, so hide the green summary during an alarm.
     const bool hasAlarm = episodeLog != nullptr
         && std::ranges::count(episodeLog->status.symptoms, trace::Symptom::Level::Alarm,
                               &trace::Symptom::level)
@@ -434,7 +438,8 @@ void EpisodeList::selectRow(std::size_t row)
                         : m_run.selection().clear();
 }
 
-/// Choosing the selected incident again opens its first episode.
+/// Selects the row's incident, or goes to its episode. Activating the selected incident again goes
+/// to its first episode.
 void EpisodeList::activateRow(std::size_t row)
 {
     if (incidentOf(row) != nullptr
@@ -452,7 +457,7 @@ void EpisodeList::chooseLine(std::size_t row, std::size_t line)
     if (incident == nullptr || line >= incident->lines.size()) {
         return;
     }
-    // The story has a fault together with what followed it.
+    // Prefer the episode from the episode log, which also includes the fault's consequences.
     const auto& chosen = incident->lines[line];
     const auto& all = m_shown->episodeLog->episodes;
     const auto whole = std::ranges::find_if(all, [&](const explain::episodes::Episode& each) {
@@ -466,9 +471,9 @@ void EpisodeList::goTo(std::size_t row, const explain::episodes::Episode& shown,
     if (!m_run.hasEvent(step)) {
         return;
     }
-    const auto episode = shown; // the signals below can make the list anew
+    const auto episode = shown; // Copy the episode, because the signals below can rebuild the list.
     selectRow(row);
-    // A change of the load and the end of an incident have no figure.
+    // A load change and the end of an incident have no diagram to show.
     const bool hasFigure = incidentOf(row) == nullptr
         || episode.kind != explain::episodes::EpisodeKind::Start || !episode.evidence.empty();
     if (hasFigure) {

@@ -43,7 +43,7 @@ QString htmlOf(const std::string& text)
     return withNonBreakingDurations(q(text)).toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"));
 }
 
-/// A gap shows where a sentence begins.
+/// Wraps the HTML in a paragraph with a small top margin, which separates the sentences.
 QString paragraphOf(const QString& html)
 {
     return QStringLiteral("<p style='margin:3px 0 0 0'>%1</p>").arg(html);
@@ -94,7 +94,8 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     m_reruns->setProperty("kind", "muted");
     m_mitigations->setObjectName(QStringLiteral("remedies"));
     m_mitigations->hide();
-    connect(&theme, &common::theme::Theme::changed, this, [this] { // the colours stand in the HTML
+    // The HTML contains the colours, so it must be rebuilt for a new theme.
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
         showSentences();
         showSteps();
     });
@@ -106,7 +107,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
         label->setVisible(label == m_title);
         connect(label, &QLabel::linkActivated, this, &EpisodeRow::followLink, Qt::QueuedConnection);
         label->setWordWrap(true);
-        label->setMinimumSize(1, 1); // Qt overestimates the least height of a table
+        label->setMinimumSize(1, 1); // Qt overestimates the minimum height of a table
     }
     m_messages->setText(tr("Show the messages"));
     m_whatIf->setText(tr("Rerun without this fault"));
@@ -134,7 +135,9 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_links, 3, 0, 1, 2);
     grid->addWidget(m_steps, 4, 0, 1, 2);
     grid->addWidget(m_costs, 5, 0, 1, 2);
-    grid->addWidget(m_mitigations, 6, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
+    // These two buttons share a cell, because only incidents have mitigations and only episodes
+    // have a request.
+    grid->addWidget(m_mitigations, 6, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_request, 6, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_messages, 7, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_whatIf, 8, 0, 1, 2, Qt::AlignLeft);
@@ -184,7 +187,8 @@ void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const 
     showSteps();
 }
 
-/// An incident has a paragraph for each of its questions, and an episode one for each sentence.
+/// Shows the row's summary. An incident has one paragraph each for its cause, impact and ending. An
+/// episode has one paragraph per sentence.
 void EpisodeRow::showSentences()
 {
     const auto paragraph = [this](std::span<const std::string> sentences, const char* weight) {

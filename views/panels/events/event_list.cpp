@@ -67,7 +67,7 @@ int EventList::rowsPerPage() const
 
 void EventList::arrange()
 {
-    // Runs of real nodes have the time of day too.
+    // Runs of real nodes also show the time of day, which needs a wider column.
     const auto time = m_model.index(m_model.rowCount() - 1, EventModel::Time).data().toString();
     if (time.contains(u':') != m_wideTime) {
         m_wideTime = !m_wideTime;

@@ -96,7 +96,8 @@ Result<void> EventModel::setFilter(const QString& question)
     return {};
 }
 
-// If the new branch has another protocol, the filter is parsed again, or removed.
+// Resets the model for a new branch. The filter is parsed again, because the branch may have
+// another protocol. A filter that is no longer valid is removed.
 void EventModel::restart()
 {
     beginResetModel();
@@ -165,7 +166,8 @@ EventId EventModel::eventAt(int row) const
     }
     const auto place = static_cast<std::size_t>(row);
     const auto event = m_query ? m_rows->matches[place] : place + 1;
-    // A lesson can hide events again, and a view can ask before restart() was called.
+    // The row can be outdated: a lesson can hide events again, and a view can query the model
+    // before restart() is called.
     return EventId(event <= m_run.eventCount() ? event : 0);
 }
 

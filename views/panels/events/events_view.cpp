@@ -70,7 +70,7 @@ void EventsView::filterBy(const QString& question)
 void EventsView::followCursor()
 {
     m_list->setCurrentRow(m_model.rowOf(m_cursor.event()));
-    // After a step, but not for each event that passes while the run plays.
+    // Announce the row to screen readers after a single step, but not during playback.
     if (m_list->hasFocus() && !m_run.snapshot().running && m_run.hasEvent(m_cursor.event())
         && (*m_run.trace())[m_cursor.event()].at == m_cursor.instant()) {
         m_list->announceCurrentRow();

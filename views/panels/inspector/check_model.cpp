@@ -88,8 +88,9 @@ std::vector<CheckModel::CheckRow> CheckModel::collectRows() const
     return rows;
 }
 
-/// A check that is judged at the end of a run can name many earlier events. Each gets a row.
-/// One event can be part of several anomalies, so the row of an anomaly leads to its violation.
+/// Adds a row for each finding of a check that runs at the end, which can report many earlier
+/// events. The row of an anomaly links to the violation event, because one earlier event can be
+/// part of several anomalies.
 void CheckModel::addFindings(std::vector<CheckRow>& rows, EventId first) const
 {
     const auto& trace = *m_run.trace();
@@ -215,7 +216,7 @@ QString CheckModel::outcomeText(const CheckRow& row) const
         return row.at ? tr("violated at event %1").arg(EventFormatter::countText(row.at.value))
                       : tr("violated");
     case State::NotChecked:
-        // A log lacks its evidence from the beginning.
+        // A log lacks the evidence for the check from its beginning, so no event is named.
         return !row.at || row.expectation
                 || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)
             ? tr("not checked")

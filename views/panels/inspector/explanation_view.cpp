@@ -11,7 +11,7 @@ using render::ExplanationText;
 
 namespace {
 
-/// Such parts are folded until the user asks for them.
+/// Returns true for the sections with raw data, which are collapsed until the user expands them.
 bool isRawPart(ExplanationText::Section part)
 {
     return part == ExplanationText::Section::Content

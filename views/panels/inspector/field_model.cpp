@@ -25,7 +25,7 @@ struct FieldModel::ChildSpec
 
 namespace {
 
-constexpr std::size_t newestInLine = 3; ///< of a long list of simple values
+constexpr std::size_t newestInLine = 3; ///< elements shown of a long list of simple values
 
 /// The importance of a field: 0 for key fields, 1 for ordinary fields, 2 for fields that only help
 /// to read others, 3 for details.
@@ -64,7 +64,8 @@ std::vector<bool> minorOf(const std::vector<describe::FieldShape>& fields)
             }
         }
     }
-    // A state that is folded anyway also folds its raw structures. A log has readable rows.
+    // If the state has minor fields anyway, its raw structures become minor too. A log is exempt,
+    // because its rows are readable.
     for (std::size_t i = 0; i < fields.size() && major < fields.size(); ++i) {
         minor[i] = minor[i] || (isStructure(*fields[i].shape) && fields[i].facet != Facet::Log);
     }
@@ -91,8 +92,8 @@ bool isScalar(ShapeKind kind)
     }
 }
 
-// A list or map of records is shown as a count with its entries below; simple elements are shown on
-// one line.
+// Returns true for a list or map of records, which is shown as a count with its entries below.
+// Scalar elements are shown on one line instead.
 bool standsOpen(const Value& value)
 {
     if (value.kind() != ShapeKind::List && value.kind() != ShapeKind::Map) {

@@ -58,7 +58,7 @@ public:
         painter->save();
         painter->setFont(font);
         painter->setPen(m_theme.colorOf(color));
-        // Without an old value the new one can use its room.
+        // If the value is unchanged, it may extend into the empty column of the old value.
         auto room = option.rect.adjusted(2, 0, -4, 0);
         if (index.column() == FieldModel::Now && !changed && option.widget != nullptr) {
             room.setRight(option.widget->width() - 4);
@@ -117,7 +117,7 @@ void FieldTree::setModel(QAbstractItemModel* model)
     connect(model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex& into, int first) {
                 if (first == 0 && into.data(FieldModel::LogRole).toBool()) {
-                    expand(into); // the first entry of an empty log
+                    expand(into); // expand a log when it gets its first entry
                 }
                 refit();
             });
@@ -210,7 +210,7 @@ void FieldTree::refit()
     }
 }
 
-/// The width of the field names, as long as the values keep most of the room.
+/// Returns the width of the name column. It is capped, so that the values keep most of the space.
 int FieldTree::nameWidth() const
 {
     const QFontMetrics metrics(m_theme.font(Typeface::Data, FontSize::small));

@@ -35,7 +35,7 @@ namespace {
 constexpr std::size_t maxNextEvents = 6;
 constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the complete text
 
-/// As the node's card names it.
+/// Returns the node's role, as the topology view shows it on the node's card.
 QString roleOf(const trace::RunInfo& about, const trace::NodeState& node)
 {
     render::Vocabulary vocabulary;
@@ -43,7 +43,7 @@ QString roleOf(const trace::RunInfo& about, const trace::NodeState& node)
     return q(render::roleOf(about, node, vocabulary).name);
 }
 
-/// Keeps the beginning and the end, which names the sender.
+/// Elides the middle of a long cause. The end is kept, because it names the sender.
 QString shortened(const QString& cause)
 {
     constexpr qsizetype end = 30;
@@ -52,7 +52,8 @@ QString shortened(const QString& cause)
         : cause.left(longestCause - end) + QStringLiteral(" … ") + cause.right(end);
 }
 
-/// The event that crashed or paused the node; none if it is up, or if that is not known.
+/// Returns the event that crashed or paused the node. Returns no event if the node is up or the
+/// event is unknown.
 EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, EventId now)
 {
     const auto& lanes = trace.lanes();
@@ -69,7 +70,8 @@ EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, Event
     return {};
 }
 
-/// About::names() refers to its trace, but the tree of fields may outlive that.
+/// Returns node names that stay safe to use after the trace is gone. RunInfo::names() refers to its
+/// trace, but the field tree may outlive that trace.
 describe::NodeNames lastingNames(const std::weak_ptr<const trace::Trace>& source)
 {
     auto names = describe::plainNames();
@@ -242,8 +244,8 @@ void Inspector::askForHistory(const QString& path)
         m_run.state()->event);
 }
 
-/// While stepping, the inspector follows each step's node; while playing that would change too
-/// often. Returns whether the node has changed.
+/// Makes the inspector follow the node of the current step. This is off during playback, where the
+/// node would change too often. Returns true if the followed node has changed.
 bool Inspector::updateFollowedNode()
 {
     const bool plays = m_run.snapshot().running || m_explanation->isPlaying();
@@ -330,7 +332,8 @@ void Inspector::refresh()
     if (any) {
         refreshHeader();
         m_stateTitle->setText(tr("THE STATE OF %1").arg(m_name->text()));
-        // The lines of a log and the guesses about a program stay beside a message's account.
+        // If the trace has rule marks, hide the label about the current message. Other traces, such
+        // as logs and programs, keep that label.
         m_run.trace()->marks().rules().size() > 0 ? m_message->hide()
                                                   : m_message->showCurrent(node());
         m_reasons->showEarlier(node());
@@ -389,7 +392,7 @@ void Inspector::refreshHeader()
         return;
     }
     const auto& trace = *m_run.trace();
-    // The last step of a node that is down is not why it is down.
+    // For a crashed or paused node, show the event that stopped it instead of its last step.
     const bool stopped = node.life == trace::Life::Crashed || node.life == trace::Life::Paused;
     if (!stopped && !m_explanation->isHidden()) {
         m_because->hide();
@@ -399,7 +402,8 @@ void Inspector::refreshHeader()
     const auto reason = stopped ? stoppedAt(trace, node, m_run.state()->event) : last;
     const auto data = m_theme.font(Typeface::Data, FontSize::small);
     const auto because = reason ? EventFormatter::causeText(trace, reason) : QString();
-    // A program's state and its end are only known to come after the step.
+    // For an external program, only the order of events is known and not their causes. The label
+    // then says "after" instead of "because".
     const bool guessed = stopped ? reason && trace::isCauseGuessed(trace, reason)
                                  : !trace::capabilitiesOf(about).seesCauses;
     m_because->setVisible(!because.isEmpty());

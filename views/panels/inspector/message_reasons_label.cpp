@@ -12,7 +12,8 @@ namespace lightcone::panels::inspector {
 namespace {
 
 constexpr qsizetype maxReasons = 4;
-constexpr std::uint64_t eventsWithReasons = 5000; ///< before the cursor; older ones are not read
+/// Only this many events before the cursor are read.
+constexpr std::uint64_t eventsWithReasons = 5000;
 
 } // namespace
 
@@ -74,7 +75,7 @@ void MessageReasonsLabel::showCurrent(NodeId node)
     const auto& trace = *m_run.trace();
     const auto now = std::min(m_run.cursor().event().value, m_run.eventCount());
     QStringList lines;
-    // While the run plays, this line would come and go too quickly to be read.
+    // Skip this line during playback, where it would change too quickly to be read.
     const EventId here(now);
     if (here && !m_run.snapshot().running && trace[here].at == m_run.cursor().instant()
         && !common::run::EventFormatter::messageLabel(trace, here).isEmpty()) {

@@ -36,7 +36,8 @@ PendingEventModel::PendingEventModel(const common::theme::Theme& theme, common::
     refresh();
 }
 
-// Keeps the selection: existing rows stay in place as far as the order allows.
+// Updates the rows. Existing rows stay in place as far as their order allows, which keeps the
+// selection.
 void PendingEventModel::refresh()
 {
     auto rows = m_run.state() && m_run.trace() ? session::choicesIn(*m_run.trace(), *m_run.state())
@@ -92,7 +93,8 @@ QString PendingEventModel::whenText(const session::Choice& next) const
     if (next.blocker == session::Choice::Blocker::LinkCut) {
         return tr("will be lost: the link is cut");
     }
-    if (next.due == Instant::max()) { // Real nodes do not say when a message will arrive.
+    // The arrival time of a message between real nodes is unknown.
+    if (next.due == Instant::max()) {
         return tr("in flight");
     }
     return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now))

@@ -21,7 +21,8 @@ void indexLinesOf(const real::logs::InputFile& input, LogFile& file)
 void digestEvent(LogDigest& digest, EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Say) {
-        // What a lesson said before it was exported is no election.
+        // Only inferred Say events are summaries. An exported lesson also has Say events, which are
+        // narration and not elections.
         if (const auto logged = trace::logSourceOf(event); logged && logged->inferred) {
             digest.summaries.push_back(id);
         }
@@ -37,7 +38,8 @@ void digestEvent(LogDigest& digest, EventId id, const trace::Event& event)
         return;
     }
     const auto logged = trace::logSourceOf(event);
-    // Both ends of an inferred message are marked. The one that a line says has its text.
+    // Both events of an inferred message are marked as inferred. Only the event that a log line
+    // states has that line's text, so skip the other event.
     if (!logged || (logged->inferred && logged->text.empty()) || logged->line == 0) {
         return;
     }

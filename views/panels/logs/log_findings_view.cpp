@@ -159,7 +159,7 @@ QString LogFindingsView::sectionHtml(const QString& title) const
 
 QString LogFindingsView::translatedText(const std::string& text) const
 {
-    // The folder that all files share says nothing.
+    // Remove the folder prefix that all files share, because it adds no information.
     const auto& files = m_digester.digest()->report.files;
     auto folder = files.empty() ? QString() : q(files.front());
     for (const auto& file : files) {
@@ -211,7 +211,8 @@ QString LogFindingsView::checkHtml(const analysis::checkers::Check& check) const
                2, 12);
 }
 
-/// What is wrong comes first and in full. The rest takes a line for each standing.
+/// Returns the verdicts as HTML. Violated and suspect checks come first, with details. The other
+/// checks are grouped into one line per status.
 QString LogFindingsView::verdictHtml() const
 {
     const auto& checks = m_run.snapshot().checks;
@@ -249,7 +250,8 @@ QString LogFindingsView::verdictHtml() const
     return html;
 }
 
-/// What happened tells the episodes, but only the newest of a long log.
+/// Returns links to the log's elections and shutdowns. The "What happened" panel shows only the
+/// newest episodes of a long log, so a second link lists all of them as events.
 QString LogFindingsView::summariesHtml() const
 {
     return m_digester.digest()->summaries.empty() ? QString()

@@ -28,7 +28,7 @@ QString oneShownLine(std::string_view text)
 {
     text = text.substr(0, text.find('\n'));
     auto shown = q(std::string(text.substr(0, longestShownLine)));
-    // A row of the text is a line of the file, whatever that holds.
+    // Replace line separators with spaces, so that each line of the file takes exactly one row.
     for (auto& letter : shown) {
         const bool breaks = letter == u'\r' || letter == QChar::ParagraphSeparator
             || letter == QChar::LineSeparator || letter.isNonCharacter();
@@ -42,7 +42,8 @@ auto firstEventFrom(const LogFile& file, std::uint64_t line)
     return std::ranges::lower_bound(file.events, std::pair(line, EventId{}));
 }
 
-/// The lines around one, by number. Without the file, those that the run has kept.
+/// Returns the lines around `line`, keyed by line number. If the file is not available, returns
+/// only the lines that the trace has stored.
 std::map<std::uint64_t, QString> surroundingsOf(const trace::Trace& trace, const LogFile& file,
                                                 std::uint64_t line)
 {
@@ -70,8 +71,9 @@ std::map<std::uint64_t, QString> surroundingsOf(const trace::Trace& trace, const
     return lines;
 }
 
-/// The event itself, or the cause that has a line: a verdict is about the line of its cause. What
-/// has no cause either, such as a remark at the end, leaves the line before it in view.
+/// Returns the nearest event that has a log line. Starts at `id` and follows causes, so that a
+/// verdict shows the line of its cause. An event without a cause, such as a final remark, falls
+/// back to the preceding event.
 EventId eventWithLine(const trace::Trace& trace, EventId id)
 {
     for (int hop = 0; id && hop < 20;
@@ -156,7 +158,8 @@ void LogLinesView::restart()
     followCursor();
 }
 
-/// The text keeps still while somebody reads earlier lines.
+/// Takes over a new digest. The text is reloaded only if the cursor follows the end, so that it
+/// does not move while the user reads earlier lines.
 void LogLinesView::reloadDigest()
 {
     const auto& digest = m_digester.digest();
@@ -230,7 +233,7 @@ void LogLinesView::showLine(const std::string& file, std::uint64_t line)
     if (found == files.end()) {
         return;
     }
-    // A line near the edge of what is loaded would lack its surroundings.
+    // Reload if the line is near the edge of the loaded range, where it would lack context.
     const bool loaded = m_file == &found->second && !m_rows.empty()
         && line >= m_rows.front() + linesAround / 3 && line + linesAround / 3 <= m_rows.back();
     if (!loaded && !m_clicked) {
@@ -302,7 +305,7 @@ void LogLinesView::goToLine(int row)
 bool LogLinesView::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_text->viewport() && event->type() == QEvent::Resize) {
-        // Lines wrap anew, which would move the marked one out of view.
+        // A resize wraps the lines differently, which could move the marked line out of view.
         QMetaObject::invokeMethod(m_text, &QPlainTextEdit::centerCursor, Qt::QueuedConnection);
     }
     const bool clicks =

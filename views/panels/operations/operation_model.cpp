@@ -209,7 +209,7 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
     if (role == Qt::ForegroundRole && column == Outcome && row.isFailedOrStale()) {
         return m_theme.colorOf(render::ColorRole::Bad);
     }
-    // A part that took most of the time stands out.
+    // Highlight a component that accounts for more than half of the latency.
     if (role == Qt::ForegroundRole && column >= FirstLatencyPart) {
         return m_theme.colorOf(latencyPartOf(row, column) > row.latency / 2
                                    ? render::ColorRole::Cursor

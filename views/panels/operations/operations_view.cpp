@@ -18,7 +18,7 @@ using common::theme::Space;
 namespace {
 
 constexpr double unansweredChoice = -1;
-constexpr int measuredRows = 50; ///< for the width of a column
+constexpr int measuredRows = 50; ///< rows that are sampled to size a column
 
 } // namespace
 
@@ -82,13 +82,15 @@ void OperationsView::makeTable()
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setShowGrid(false);
     m_table->setWordWrap(false);
-    m_table->setTextElideMode(Qt::ElideMiddle); // a cause ends with what went wrong
+    // Elide the middle, because the end of a cause says what went wrong.
+    m_table->setTextElideMode(Qt::ElideMiddle);
     m_table->setTabKeyNavigation(false);
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setDefaultSectionSize(Space::section);
     auto* header = m_table->horizontalHeader();
     header->setHighlightSections(false);
-    // Not 0, "the visible rows": Qt then measures all rows of a table that it has not laid out.
+    // A precision of 0 would mean "the visible rows", but Qt then measures all rows of a table that
+    // is not laid out yet.
     header->setResizeContentsPrecision(measuredRows);
     header->setSortIndicatorShown(true);
     header->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
@@ -99,7 +101,7 @@ void OperationsView::makeTable()
     connect(m_table, &QTableView::activated, this, &OperationsView::selectOperation);
 }
 
-// Only a table that is seen follows the run.
+// Schedules the update here, so that the table follows the run only while it is visible.
 void OperationsView::paintEvent(QPaintEvent* /*event*/)
 {
     if (m_outdated && !m_throttleTimer.isActive()) {
@@ -168,7 +170,8 @@ void OperationsView::showRows()
     markSelected();
 }
 
-/// The cause ends within the view. The figures after it can be scrolled to.
+/// Sizes the columns so that the Cause column ends within the view. The user can scroll to the
+/// numeric columns after it.
 void OperationsView::fitColumns()
 {
     constexpr int minCause = 120;

@@ -18,7 +18,7 @@ using render::ColorRole;
 
 namespace {
 
-/// The passages side by side, each as wide as its share of the latency.
+/// A bar of the request's segments. The width of each segment shows its share of the latency.
 class SegmentBar final : public QWidget
 {
 public:
@@ -94,7 +94,8 @@ RequestDetails::RequestDetails(const common::theme::Theme& theme, common::run::R
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &RequestDetails::showRequest);
     connect(&theme, &common::theme::Theme::changed, this, &RequestDetails::readSelection);
     showRequest();
-    QTimer::singleShot(0, this, &RequestDetails::readSelection); // m_canUndo needs the whole window
+    // The call is deferred, because m_canUndo needs the fully constructed window.
+    QTimer::singleShot(0, this, &RequestDetails::readSelection);
 }
 
 QWidget* RequestDetails::makePage()
@@ -105,7 +106,8 @@ QWidget* RequestDetails::makePage()
         label->setMinimumSize(1, 1);
         label->setTextInteractionFlags(label == m_title ? Qt::TextSelectableByMouse
                                                         : Qt::TextBrowserInteraction);
-        // Queued, because a link may replace the text that it stands in.
+        // The connection is queued, because activating a link may replace the text that contains
+        // it.
         connect(label, &QLabel::linkActivated, this, &RequestDetails::followLink,
                 Qt::QueuedConnection);
     }
@@ -143,7 +145,7 @@ QString RequestDetails::htmlOf(const explain::episodes::RequestText::Paragraph& 
     return html;
 }
 
-/// The passage in which the cursor stands is shaded.
+/// Returns the table of segments as HTML. The segment that contains the cursor is shaded.
 QString RequestDetails::segmentsHtml() const
 {
     const auto now = m_run.cursor().instant();

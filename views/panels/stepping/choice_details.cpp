@@ -89,7 +89,8 @@ void ChoiceDetails::addPuzzleCommands(std::vector<Command>& commands)
     add(session::StepCommand::Duplicate, tr("Duplicate"), tr("Duplicates the message (U)"));
 }
 
-/// Each receiver has a button if their names fit into the row. Otherwise a menu lists them.
+/// Adds a button for each node that can receive the request. If the names do not fit into the row,
+/// adds a menu instead.
 void ChoiceDetails::addReceivers(std::vector<Command>& commands, const std::string& request)
 {
     constexpr int buttonPadding = 20;
@@ -171,9 +172,10 @@ void ChoiceDetails::refresh()
         const auto index = m_buttons.size();
         auto* button = m_buttons.emplace_back(new QToolButton(this));
         button->setProperty("choice", index == 0 ? "main" : "other");
-        button->setFocusPolicy(Qt::NoFocus); // each has a key
+        button->setFocusPolicy(Qt::NoFocus); // each command has a keyboard shortcut
         connect(button, &QToolButton::clicked, this, [this, index, button] {
-            const auto command = m_commands.at(index); // running it may replace the commands
+            // Copy the command, because running it may replace m_commands.
+            const auto command = m_commands.at(index);
             command.run(*button);
         });
         m_buttonRow->insertWidget(static_cast<int>(index), button);

@@ -23,7 +23,8 @@ using GroupKind = session::ChoiceGroup::Kind;
 
 namespace {
 
-/// A run under load can have thousands of messages in flight.
+/// Limits the rows that are built at once, because a run under load can have thousands of messages
+/// in flight.
 constexpr std::size_t rowsAtOnce = 40;
 
 /// A label that ends with … where its text does not fit.
@@ -55,7 +56,7 @@ QToolButton* makeStepLink(const QString& text, const QString& hint, QWidget* par
     button->setToolTip(hint);
     button->setProperty("link", true);
     button->setProperty("flush", true);
-    button->setFocusPolicy(Qt::NoFocus); // each has a key
+    button->setFocusPolicy(Qt::NoFocus); // each link has a keyboard shortcut
     return button;
 }
 
@@ -103,7 +104,8 @@ ChoiceListView::ChoiceListView(const common::theme::Theme& theme, common::run::R
 void ChoiceListView::resizeEvent(QResizeEvent* event)
 {
     QScrollArea::resizeEvent(event);
-    if (m_builtWidth != width()) { // the chips fill their rows
+    // The number of chips per row depends on the width.
+    if (m_builtWidth != width()) {
         m_builtMoment.reset();
         refresh();
     }
@@ -146,7 +148,7 @@ void ChoiceListView::rebuild()
     while (const auto item = std::unique_ptr<QLayoutItem>(m_lines->takeAt(0))) {
         if (auto* line = item->widget()) {
             line->hide();
-            line->deleteLater(); // its own click may have led here
+            line->deleteLater(); // this call may come from a click on the line
         }
     }
     m_shown.clear();
@@ -187,7 +189,8 @@ void ChoiceListView::rebuild()
     }
     m_lines->addStretch(1);
     for (int i = 0; i + 1 < m_lines->count(); ++i) {
-        m_lines->itemAt(i)->widget()->show(); // or the list would be empty for one frame
+        // Show the new lines now. Otherwise the list would be empty for one frame.
+        m_lines->itemAt(i)->widget()->show();
     }
 }
 
@@ -253,7 +256,7 @@ void ChoiceListView::addRows(std::span<const std::size_t> entries)
     }
 }
 
-/// The chips have equal widths, and wrap if they do not fit into one row.
+/// Adds the entries as chips of equal width, which wrap if they do not fit into one row.
 void ChoiceListView::addChips(std::span<const std::size_t> entries)
 {
     auto* line = new QWidget(widget());
@@ -284,7 +287,8 @@ ChoiceRow* ChoiceListView::makeRow(std::size_t index, bool isChip, QWidget* pare
         parentWidget()->setFocus(Qt::MouseFocusReason);
         m_stepper.select(index);
     });
-    // The first click has selected a row, and may have moved another one under the mouse.
+    // A double click takes the selected choice, not this row's. The first click may have moved
+    // another row under the mouse.
     connect(row, &ChoiceRow::doubleClicked, &m_stepper, &ManualStepper::chooseSelected);
     if (entry.isSingleMessage()) {
         row->setContextMenuPolicy(Qt::CustomContextMenu);

@@ -80,7 +80,7 @@ SteppingView::SteppingView(const common::theme::Theme& theme, common::run::RunVi
     connect(&stepper, &ManualStepper::listChanged, this, &SteppingView::refresh);
     connect(&stepper, &ManualStepper::modeChanged, this, &SteppingView::refresh);
     connect(&theme, &common::theme::Theme::changed, this, &SteppingView::refresh);
-    stepper.refreshTexts(); // this window may have another language than the one before
+    stepper.refreshTexts(); // This window may replace a window that used another language.
     refresh();
 }
 
@@ -102,7 +102,7 @@ void SteppingView::refresh()
     m_count->setText(stepper.isAtEnd() ? count : tr("%1, IN THE PAST").arg(count));
     m_count->setToolTip(stepper.isAtEnd() ? QString()
                                           : tr("Another choice than before begins a new branch."));
-    // A single group has its own link.
+    // Hide "Deliver all" if one group contains all messages, because that group has its own link.
     m_deliverAll->setVisible(
         std::ranges::count(list.groups, list.deliverLines, &session::ChoiceGroup::deliverLines) == 0
         && !list.deliverLines.empty());
@@ -134,8 +134,8 @@ void SteppingView::refreshLastStep()
                     .arg(m_theme.colorOf(render::ColorRole::Calm).name(), rule.toHtmlEscaped());
     }
     m_lastStep->setText(html);
-    // A fixed height keeps the first row, and its buttons, in place. A puzzle's list is narrow and
-    // tall, so there the text gets another line, and more if it needs them.
+    // A fixed height keeps the list's first row and its buttons in place. In a puzzle, the panel is
+    // narrow and tall, so the text gets at least one more line.
     const int line = fontMetrics().lineSpacing();
     const int usual =
         2 * QFontMetrics(m_theme.font(render::Typeface::UiBold, FontSize::large)).lineSpacing()

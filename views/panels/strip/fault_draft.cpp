@@ -6,8 +6,9 @@ namespace lightcone::panels::strip {
 
 namespace {
 
-/// Rounds a length to milliseconds, or to four digits if that is more precise. So a typed length
-/// stays, and the length of a fault that two clicks have made becomes readable.
+/// Rounds a length to milliseconds, or to four significant digits if that is more precise. A typed
+/// length stays unchanged, and the length of a fault that was made with two clicks becomes
+/// readable.
 Duration roundedLength(Duration length)
 {
     Duration unit(1);

@@ -14,8 +14,8 @@ namespace lightcone::panels::strip {
 
 namespace {
 
-/// A newer draft cancels a simulation only after this time. So short runs follow a mouse that keeps
-/// moving, and long ones follow when it rests.
+/// A newer draft cancels a running simulation only after this time. Short runs therefore update
+/// while the mouse moves, and long runs update when the mouse stops.
 constexpr qint64 followMilliseconds = 200;
 
 } // namespace
@@ -30,7 +30,7 @@ struct FaultEditor::EditContext
     bool followsEnd = false;
     std::atomic<bool> isCancelled = false;
 
-    // For the worker's thread.
+    // Only the worker thread uses the next two members.
     std::optional<session::RunEditor> editor;
     explain::incidents::RunImpact cost;
 
@@ -57,7 +57,7 @@ struct FaultEditor::EditContext
         return change;
     }
 
-    /// The gravest figures that differ.
+    /// Describes the most important impact metrics that the edit changes, as "before → after".
     [[nodiscard]] std::string changeTo(const explain::incidents::Impact& impact) const
     {
         constexpr int maxFigures = 3;
@@ -237,7 +237,8 @@ QString FaultEditor::errorText() const
         : QString();
 }
 
-/// The edit of a narrated scenario arrives like another run, so only its text tells.
+/// Handles a new trace. The edit of a narrated scenario arrives as if another run was opened, so it
+/// is recognised by its scenario text.
 void FaultEditor::followRun()
 {
     if (!std::exchange(m_awaitsBranch, false) || !m_run.trace()
@@ -245,7 +246,8 @@ void FaultEditor::followRun()
         return cancel();
     }
     m_state = State::Committed;
-    if (!m_editContext->followsEnd) { // the number of its event means another time now
+    // Move the cursor, because its event number refers to another time in the edited run.
+    if (!m_editContext->followsEnd) {
         m_run.cursor().setEvent(std::min(m_result->state->event, EventId(m_run.eventCount())),
                                 std::min(m_editContext->cursor, m_run.now()));
     }
@@ -307,7 +309,8 @@ void FaultEditor::receiveResult(const DraftResultPtr& result, bool isFinal)
             emit failed(tr("The run was not changed: %1.").arg(why));
             return;
         }
-        m_run.selection().truncate(0); // its event numbers mean other events now
+        // The selection's event numbers refer to other events in the edited run.
+        m_run.selection().truncate(0);
         m_run.pollSoon();
     }
     emit previewChanged();

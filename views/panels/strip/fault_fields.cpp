@@ -27,7 +27,8 @@ QStringList toStringList(const std::vector<std::string>& names)
     return list;
 }
 
-/// Each item's data is its name. The item with the name `special` gets the text `specialText`.
+/// Fills the combo box with the names, and stores each name as its item's data. The item named
+/// `special` displays `specialText`.
 void setNameChoices(QComboBox& box, const std::vector<std::string>& names,
                     const std::string& current, const QString& specialText,
                     const std::string& special = {})

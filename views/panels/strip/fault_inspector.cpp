@@ -123,7 +123,9 @@ bool FaultInspector::beginEdit()
 {
     if (!m_ownsEdit && !m_isClosed) {
         if (m_editor.state() == FaultEditor::State::Committed) {
-            m_editor.cancel(); // otherwise begin() would report the end of that edit as ours
+            // Otherwise begin() would end the previous edit, which would look like the end of this
+            // one.
+            m_editor.cancel();
         }
         m_ownsEdit = true;
         if (!m_editor.begin(m_bar)) {

@@ -48,7 +48,7 @@ void drawGrips(render::Drawing& drawing, const Rect& bar)
     }
 }
 
-/// A lesson must not give its future away.
+/// Returns true if the scenario is a lesson. The strip must not reveal a lesson's future faults.
 bool isNarrated(const scenario::parser::Scenario& scenario)
 {
     return std::ranges::any_of(scenario.lines, [](const scenario::parser::Line& line) {
@@ -135,7 +135,8 @@ void FaultStrip::setViewedRange(std::optional<common::run::TimeRange> range)
     }
 }
 
-/// Returns nullptr if the run will not follow its scenario any further.
+/// Returns the faults that the scenario has scheduled, or nullptr if the run will not follow its
+/// scenario any further.
 FaultStrip::SchedulePtr FaultStrip::pendingSchedule()
 {
     const auto& snapshot = m_run.snapshot();
@@ -350,7 +351,8 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
     }
 }
 
-/// The bar stays in its row while there is room, and otherwise takes a free row.
+/// Returns the bar of the edited fault. The bar stays in its row if it fits there, and otherwise
+/// moves to a free row.
 render::StripBar FaultStrip::editedBar() const
 {
     const auto& scale = m_visible->scale;
@@ -394,7 +396,7 @@ void FaultStrip::drawEdit(render::Drawing& drawing) const
         m_beforeEdit ? std::span(m_beforeEdit->impactSpans) : std::span<const render::TimeSpan>();
     for (auto span = oldImpact.begin(); span != oldImpact.end(); ++span) {
         const double left = scale.x(span->from);
-        // Many narrow outlines would hide the new answers.
+        // Merge nearby spans, because many narrow outlines would hide the edited run's responses.
         while (span + 1 != oldImpact.end()
                && scale.x(span[1].from) - scale.x(span->to) < barHeight) {
             ++span;
@@ -420,7 +422,7 @@ void FaultStrip::drawEdit(render::Drawing& drawing) const
     drawEditLabel(drawing, bar.rect);
 }
 
-/// Next to the bar where that covers no other bar, or else over the ruler.
+/// Draws the label next to the bar if it covers no other bar there, and otherwise over the ruler.
 void FaultStrip::drawEditLabel(render::Drawing& drawing, const Rect& bar) const
 {
     const auto text = editLabel().toStdString();
@@ -448,7 +450,7 @@ QString FaultStrip::editLabel() const
     const auto percent = m_editor->progressPercent();
     QStringList parts;
     if (m_editor->isActive()) {
-        // These are the times that the figures belong to.
+        // Show the times of the draft that the displayed metrics were computed for.
         const auto& draft = result && !percent ? result->draft : m_editor->draft();
         const auto from = common::run::EventFormatter::instantText(draft.from);
         parts << (draft.to == draft.from ? from

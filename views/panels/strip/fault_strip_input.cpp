@@ -1,4 +1,4 @@
-// What mouse and keys do in the strip.
+// Mouse and keyboard handling of the fault strip.
 #include "views/common/run/selection.h"
 #include "views/common/theme/keys.h"
 #include "views/common/theme/text.h"
@@ -24,7 +24,7 @@ Item nextInRing(const std::vector<Item>& ring, Item item, int direction)
 
 const StripBar* barAmong(const std::vector<StripBar>& bars, QPointF at)
 {
-    // Among faults that are drawn as one, a long one must not hide a short one.
+    // If bars overlap, prefer the shorter bar, so that a long fault does not hide a short one.
     const render::Point point{at.x(), at.y()};
     const auto rank = [&](const StripBar& bar) {
         return std::pair(!bar.rect.contains(point),
@@ -107,7 +107,7 @@ bool FaultStrip::event(QEvent* event)
 
 void FaultStrip::mousePressEvent(QMouseEvent* event)
 {
-    m_editor->commit(); // of an edit by keys
+    m_editor->commit(); // finish any edit that was made with the keyboard
     m_press.reset();
     if (event->button() != Qt::LeftButton || !m_visible) {
         return;
@@ -124,8 +124,8 @@ void FaultStrip::mousePressEvent(QMouseEvent* event)
     update();
 }
 
-/// Grabs the bar that the user aims at. Right after an edit, that bar may still be drawn from the
-/// old run, or may just have changed its row.
+/// Grabs the bar under the mouse. Right after an edit, that bar may still be drawn from the old
+/// run, or may just have moved to another row.
 std::optional<DragHandle> FaultStrip::grabAt(QPointF at)
 {
     const bool followsEdit = m_editor->state() != FaultEditor::State::Idle;
@@ -154,7 +154,8 @@ bool FaultStrip::showsOldRun() const
 
 void FaultStrip::grab(const StripBar& bar, bool isLastEdited)
 {
-    if (!m_drag || !m_drag->isDropped) { // a finished drag that waits must not be lost
+    // Do not overwrite a dropped drag that is still waiting to be applied.
+    if (!m_drag || !m_drag->isDropped) {
         m_drag = FaultDrag{bar, isLastEdited};
     }
 }
@@ -177,7 +178,8 @@ void FaultStrip::drop()
     }
 }
 
-/// An edit renumbers the events, so the fault is recognised by its action and its time.
+/// Returns the dragged fault's bar in the current run. An edit renumbers the events, so the fault
+/// is recognised by its action and its time.
 const StripBar* FaultStrip::currentBarOf(const FaultDrag& drag) const
 {
     if (drag.isLastEdited) {
@@ -212,7 +214,7 @@ void FaultStrip::continueDrag()
             return;
         }
     }
-    if (!m_editor->isEditing()) { // cancelled
+    if (!m_editor->isEditing()) { // the edit was cancelled
         m_drag.reset();
         return;
     }
@@ -280,7 +282,7 @@ void FaultStrip::click(const MousePress& press)
     const auto subject = subjectAt(press.position);
     const auto& harm = runStrip()->impactSpans;
     if (subject.kind == HitTarget::Kind::Operation && !harm.empty()) {
-        // A label can stand beside the requests that it counts, so the nearest ones are meant.
+        // A label can be drawn next to the requests that it counts, so use the nearest span.
         const auto span = std::ranges::min(harm, {}, [&](const render::TimeSpan& each) {
             return std::max(each.from - press.at, press.at - each.to);
         });
@@ -393,7 +395,8 @@ void FaultStrip::moveByKey(int direction, Qt::KeyboardModifiers modifiers)
     }
 }
 
-/// After the last bar comes none, so that the keys move the cursor and the range.
+/// Moves the focus to the next or previous bar. After the last bar, no bar has the focus, and the
+/// keys then move the cursor and the range.
 void FaultStrip::focusNextBar(int direction)
 {
     if (m_editor->isActive()) {

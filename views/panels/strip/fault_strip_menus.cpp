@@ -1,4 +1,4 @@
-// The strip's context menu, and the ways to open the inspector.
+// The fault strip's context menu, and the commands that open the fault inspector.
 #include "views/common/theme/text.h"
 #include "views/panels/strip/fault_inspector.h"
 #include "views/panels/strip/fault_strip.h"
@@ -64,19 +64,21 @@ void FaultStrip::addNewFaultCommand(QMenu& menu, Instant at, Duration step, Node
     if (m_editor->canEdit() && at <= m_run.now() + step) {
         menu.addAction(tr("Add a fault here…"), this,
                        common::run::guardedByTrace(m_run, [this, at, step, node] {
-                           m_run.selection().clear(); // a range would override the time
+                           // A selected range would override the clicked time.
+                           m_run.selection().clear();
                            proposeFault(at, step, node);
                        }));
     }
 }
 
-/// The fault covers the selected range, or else about a tenth of the strip.
+/// Returns the bar of a new fault. It covers the selected range, or else about a tenth of the
+/// strip.
 StripBar FaultStrip::proposedBar(Instant at, Duration step, NodeId node,
                                  faults::actions::Verb verb) const
 {
     const auto& members = runStrip()->members;
     const auto length = 10 * roundTickInterval(runStrip()->scale, keyStep);
-    // At the end of the run, a fault would show no effect.
+    // A fault at the very end of the run would show no effect, so it starts earlier.
     const auto from = snapped(at + step < m_run.now() ? at : m_run.now() - 2 * length, step);
     const auto range =
         m_run.selection().range().value_or(common::run::TimeRange{from, from + length});

@@ -50,7 +50,8 @@ void NameChecklist::toggle(int row)
     }
 }
 
-/// A press toggles, not a release: the release of the click that opens the list may hit a row.
+/// Toggles an item on mouse press, not on release. The release of the click that opens the list may
+/// land on a row.
 bool NameChecklist::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();

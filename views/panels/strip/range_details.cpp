@@ -64,7 +64,7 @@ void RangeDetails::refresh()
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
         m_worker.submit({m_run.trace(), EventId(m_run.eventCount()), m_run.now(), *range});
-        // The text of a quick result replaces the old one without a flicker.
+        // Keep the old text for 100 ms, so that a quick result replaces it without flicker.
         QTimer::singleShot(100, this, [this, range] {
             if (range == m_shown->range && !m_shown->summary) {
                 showText();
@@ -170,7 +170,8 @@ QString RangeDetails::htmlOf(const QString& heading,
     const auto& about = m_run.trace()->about();
     QString links;
     for (const auto& request : examples) {
-        if (request.begin) { // otherwise it still waits for a client, and has no name
+        // A request without a begin event still waits for a free client, and has no name yet.
+        if (request.begin) {
             links += QStringLiteral(
                          "<a href=\"%1\" style='color:%2; text-decoration:none'>%3</a>&nbsp; ")
                          .arg(QString::number(request.begin.value),

@@ -117,7 +117,7 @@ void Canvas::handleCursorChange()
     announceSelection();
     m_follower.follow(interaction());
     requestPicture();
-    // Otherwise the requested picture brings the cursor along.
+    // While the cursor follows a running run, the requested picture triggers the repaint instead.
     if (!m_run.snapshot().running || !m_cursor.followsEnd()
         || m_stepViewport.slideAnimation().isCoolingDown()) {
         update();
@@ -141,8 +141,8 @@ void Canvas::revealSelection()
     }
 }
 
-/// A screen reader speaks the name of the widget that has the focus, whenever it changes. While
-/// time passes there is nothing to say.
+/// Sets the accessible name to the selected event. A screen reader speaks the focused widget's name
+/// whenever it changes. No event is announced during playback.
 void Canvas::announceSelection()
 {
     const auto event = m_cursor.event();
@@ -157,7 +157,8 @@ void Canvas::announceSelection()
     }
 }
 
-/// While a glide rests, only the user's own selection gets a new picture of steps.
+/// Requests a new picture. While the slide animation of the step axis is cooling down, only a
+/// selection by the user triggers a new picture.
 void Canvas::requestPicture()
 {
     if (!showsSteps() || !m_stepViewport.slideAnimation().isCoolingDown()
@@ -171,7 +172,8 @@ void Canvas::requestPictureNow(Transition transition)
     if (!m_run.isOpen() || !m_run.trace() || width() < 40 || height() < 40) {
         return;
     }
-    // Without its choices, the picture would flicker after each step. They follow within a frame.
+    // During manual stepping, wait for the list of choices, which arrives within a frame. A picture
+    // without the choices would flicker after each step.
     if (const auto& stepper = m_run.stepper(); stepper.isActive() && stepper.isAtEnd()
         && stepper.isListing() && !m_run.snapshot().running && m_run.abilities().changePace) {
         return;
@@ -260,7 +262,8 @@ void Canvas::setLesson(bool lesson)
 {
     m_content.setHighlights(lesson ? m_content.highlights() : render::Highlight{});
     m_mode.setLesson(lesson);
-    if (m_mode.opensOnOverview()) { // the run that replaces a lesson opens before the lesson ends
+    // A run that replaces a lesson is opened before lesson mode ends, so choose its view here.
+    if (m_mode.opensOnOverview()) {
         m_navigator.showOverview();
         return;
     }
@@ -385,7 +388,7 @@ void Canvas::paintPicture(QPainter& painter) const
     } else if (old == scale()) {
         painter.drawImage(QPointF(0, 0), image);
     } else {
-        // Shows the previous picture at the new position until the next one is ready.
+        // Draw the previous picture at the new position and scale until the next picture is ready.
         const double ratio = image.devicePixelRatio();
         const QRectF gutter(0, 0, old.gutter * ratio, image.height());
         const QRectF plot(old.gutter * ratio, 0, image.width() - old.gutter * ratio,

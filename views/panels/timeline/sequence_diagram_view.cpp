@@ -37,7 +37,7 @@ SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme,
     connect(&run.cursor(), &common::theme::Cursor::changed, this,
             &SequenceDiagramView::followCursor);
     readSelection();
-    run.selection().rebuildFigure(); // a window that replaces another one speaks another language
+    run.selection().rebuildFigure(); // This window may replace a window that used another language.
 }
 
 void SequenceDiagramView::readSelection()
@@ -49,7 +49,8 @@ void SequenceDiagramView::readSelection()
     layOut();
 }
 
-/// The scroll bars have their room from the start, so that they change no layout when they come.
+/// Lays out the diagram. Space for the scroll bars is always reserved, so that the layout does not
+/// change when they appear.
 void SequenceDiagramView::layOut()
 {
     const int bar = verticalScrollBar()->sizeHint().width();
@@ -94,7 +95,7 @@ HitTarget SequenceDiagramView::subjectAt(QPoint at) const
 void SequenceDiagramView::paintEvent(QPaintEvent*)
 {
     auto shown = *m_drawing;
-    // The names of the lanes stay in view.
+    // Keep the lane names visible while the diagram is scrolled horizontally.
     for (const auto& item : m_drawing->items) {
         const auto* name = std::get_if<render::TextItem>(&item.shape);
         if (name != nullptr && item.hitTarget.kind == HitTarget::Kind::Lane && offset().x() > 0) {

@@ -28,7 +28,8 @@ namespace lightcone::panels::timeline {
 
 namespace {
 
-/// Buttons that go where a row is too narrow for them. Their commands stay in the palette.
+/// A group of buttons that disappears if its row is too narrow. Their commands remain available in
+/// the command palette.
 class OptionalButtons final : public QWidget
 {
 public:
@@ -58,7 +59,8 @@ protected:
 private:
     void layOutButtons()
     {
-        // They are moved away, not hidden, so that their layout still tells of changes.
+        // The buttons are moved out of view instead of hidden, so that their layout still reports
+        // size changes.
         const bool fits = width() >= sizeHint().width();
         m_buttons->setGeometry(QRect(QPoint(fits ? 0 : width(), 0), sizeHint()));
         for (auto* button : m_buttons->findChildren<QToolButton*>()) {
@@ -106,10 +108,10 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     strips->addWidget(minimap);
     auto* branches = new BranchBar(theme, cursor, run, m_strips);
     strips->addWidget(branches);
-    // The strip has the whole run already. Each drag in it adds a branch, whose row would move the
-    // lanes under the mouse.
+    // The fault strip replaces the minimap, because it already shows the whole run. It also hides
+    // the branch bar: each drag adds a branch, whose new row would move the lanes under the mouse.
     connect(m_canvas, &Canvas::viewChanged, minimap, [this, minimap, branches] {
-        // On the "Steps" axis, a map of the time would take room from the lanes, and say little.
+        // On the step axis, a minimap over time would take space from the lanes and add little.
         minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->showsSteps()
                             && !m_canvas->isAboveStrip());
         branches->setAllowed(!m_canvas->isAboveStrip());
@@ -142,7 +144,8 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     followSelectedRange();
 }
 
-/// The canvas shows the selected range, and again after a request or an episode within it.
+/// Makes the canvas show the selected range. The canvas returns to that range when the user
+/// deselects a request or an episode within it.
 void Timeline::followSelectedRange()
 {
     connect(&m_run, &common::run::RunView::selectionChanged, this,
@@ -159,7 +162,8 @@ void Timeline::followSelectedRange()
             });
 }
 
-/// While the selection is shown alone, its messages take the place of the whole run and its tools.
+/// Adds the sequence diagram of the selection. While the selection is isolated, this diagram
+/// replaces the whole run's diagram and its tools.
 void Timeline::addRequestView(QWidget& whole, QWidget& tools)
 {
     auto* diagram = new SequenceDiagramView(m_theme, m_run, this);
@@ -240,7 +244,8 @@ void Timeline::setPresented(bool presented)
     }
 }
 
-/// Manual stepping needs no other view of the run. Keys and the command palette still offer them.
+/// Returns true during manual stepping on the step axis, where the buttons for other views are
+/// hidden. Shortcuts and the command palette still offer those views.
 bool Timeline::showsOnlyStepping() const
 {
     return m_run.stepper().isActive() && m_canvas->showsSteps() && !m_canvas->showsOverview();
@@ -251,7 +256,8 @@ bool Timeline::showsCone() const
     return !m_canvas->showsOverview() && (m_openFilter->isChecked() || m_cursor.showsCone());
 }
 
-/// With the whole stage of a lesson it has neither a title nor buttons for its axis.
+/// Returns true if the timeline is the only picture of a lesson. It then has neither a title nor
+/// buttons for its axis.
 bool Timeline::isSelectionIsolated() const
 {
     const auto& staging = m_run.staging();
@@ -260,9 +266,11 @@ bool Timeline::isSelectionIsolated() const
 
 void Timeline::updateVisibleParts()
 {
-    m_title->setVisible(m_lesson && !isSelectionIsolated()); // otherwise its panel has a title
+    // Outside of a lesson, the surrounding panel shows the title.
+    m_title->setVisible(m_lesson && !isSelectionIsolated());
     m_openFilter->setVisible(!isSelectionIsolated());
-    m_head->setMinimumHeight(m_openFilter->sizeHint().height()); // a new button moves nothing
+    // Reserve the height of a button, so that nothing moves when a button appears.
+    m_head->setMinimumHeight(m_openFilter->sizeHint().height());
     m_filter->setVisible(m_openFilter->isChecked());
     m_cone->setVisible(showsCone());
     m_strips->setVisible(!m_lesson && !m_isPresented && !m_run.selection().isIsolated());
@@ -351,7 +359,8 @@ QLayout* Timeline::makeClocksButton()
     button->setMenu(menu);
     const auto refresh = [this, button] {
         const auto& shown = m_canvas->renderedTimeline();
-        const auto& staging = m_run.staging(); // a lesson has it once it has shown such clocks
+        // A lesson offers this button once it has introduced Lamport or vector clocks.
+        const auto& staging = m_run.staging();
         button->setVisible(shown && !shown->types.empty() && !m_canvas->showsOverview()
                            && ((staging && (staging->shows("lamport") || staging->shows("vectors")))
                                || m_canvas->clocks() != ClockKind::None));
@@ -364,7 +373,7 @@ QLayout* Timeline::makeClocksButton()
     return row;
 }
 
-/// Shown only while some lanes do not fit.
+/// Creates the scroll bar for the lanes, which is visible only while some lanes do not fit.
 QWidget* Timeline::makeScrollBar()
 {
     auto* bar = new QScrollBar(Qt::Vertical, this);
@@ -473,7 +482,8 @@ Result<void> Timeline::addWatch(const std::string& condition)
     return {};
 }
 
-/// Keeps the conditions that make sense in the run that was just opened.
+/// Recreates the watches for a newly opened run. Conditions that are invalid in that run are
+/// dropped.
 void Timeline::recreateWatches()
 {
     for (const auto* row : findChildren<WatchRow*>()) {
@@ -551,7 +561,7 @@ void Timeline::showCounts()
     auto text = tr("%Ln events", nullptr, static_cast<int>(shown->events)) + QStringLiteral(" · ")
         + tr("%n kinds", nullptr, static_cast<int>(shown->kinds));
     if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
-        text.clear(); // better than a cut word
+        text.clear(); // show nothing rather than a truncated word
     }
     if (shown->found) {
         text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))

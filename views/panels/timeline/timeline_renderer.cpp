@@ -8,7 +8,8 @@ namespace lightcone::panels::timeline {
 
 namespace {
 
-/// A free client has no lane until its first request, but that request is already drawn.
+/// Adds a lane for each client with a pending request. An unused client has no lane until its first
+/// request, but the pending request is already drawn.
 void addLanesOfRequests(const std::vector<render::PendingMark>& marks,
                         render::TimelineOptions& options)
 {
@@ -22,7 +23,7 @@ void addLanesOfRequests(const std::vector<render::PendingMark>& marks,
     }
 }
 
-/// State that is kept between two pictures.
+/// Renders the timeline's pictures, and keeps its indexes between requests.
 class PictureBuilder
 {
 public:
@@ -87,7 +88,8 @@ private:
         auto& scale = order.scale;
         options.readableLanes = render::readableLanes(scale.height);
         if (order.groupsSimilarNodes && !order.overview && m_index->size() > 0) {
-            // Lanes stay apart for a while, so that they do not jump with each event.
+            // A node keeps its own lane for a while after a fault or a notable role, so that the
+            // lanes do not regroup with each event.
             constexpr std::uint64_t recent = 3'000;
             constexpr std::size_t neverFolded = 9;
             const EventId since(std::max(options.selected.value, recent + 1) - recent);
@@ -161,7 +163,7 @@ private:
             m_matches = std::make_shared<std::vector<std::uint32_t>>();
             m_filterVersion = order.filterVersion;
         }
-        // Limited to a few milliseconds, so that the picture follows the mouse.
+        // Each batch is limited to a few milliseconds, so that the picture keeps up with the mouse.
         const auto until = std::min(m_index->size(), m_filter->processedCount() + 60'000);
         auto matches = m_matches;
         if (m_filter->processedCount() < until) {
@@ -178,7 +180,8 @@ private:
 
     void countKinds()
     {
-        // New kinds of messages rarely appear late, so later only a sample is read.
+        // Read a limited number of events per picture. New event kinds rarely appear late in a run,
+        // so the count is usually right before all events are read.
         const auto size = m_index->size();
         const auto until = std::min(size, m_kindsUpTo + 200'000);
         for (; m_kindsUpTo < until; ++m_kindsUpTo) {
@@ -197,7 +200,7 @@ private:
     std::bitset<64> m_kinds;
     std::uint64_t m_kindsUpTo = 0;
     RenderedTimelinePtr m_previous;
-    std::shared_ptr<common::theme::Painter> m_painter; ///< of that picture
+    std::shared_ptr<common::theme::Painter> m_painter; ///< the painter that drew m_previous
 };
 
 } // namespace

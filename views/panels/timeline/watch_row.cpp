@@ -63,7 +63,8 @@ void WatchRow::restart()
 
 void WatchRow::submitNextChunk()
 {
-    constexpr std::uint64_t longest = 1 << 18; // so that removing the row never waits long
+    // The chunk size is limited, so that removing the row never has to wait long.
+    constexpr std::uint64_t longest = 1 << 18;
     if (m_isSubmitted || isUpToDate()) {
         return;
     }
@@ -106,7 +107,7 @@ void WatchRow::receiveChunk(const ChunkJob& part)
     update();
 }
 
-/// No event stands for the end of what was judged.
+/// Returns the event's x position. An empty event id means the end of the evaluated range.
 double WatchRow::xOf(EventId event) const
 {
     const auto& trace = *m_run.trace();

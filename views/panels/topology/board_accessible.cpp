@@ -35,7 +35,8 @@ QString textInReadingOrder(const render::Drawing& drawing)
     return rows.join(u'\n');
 }
 
-/// Words the board only when a screen reader asks, because it changes with each frame.
+/// Builds the board's accessible text only when a screen reader asks for it, because the board
+/// changes with each frame.
 class AccessibleBoard final : public QAccessibleWidget
 {
 public:
@@ -47,7 +48,7 @@ public:
     [[nodiscard]] QString text(QAccessible::Text kind) const override
     {
         const auto& view = *static_cast<const BoardView*>(widget());
-        // The keyboard's focus on a rule has a description of its own.
+        // If a rule has the keyboard focus, the widget's own description describes that rule.
         return kind == QAccessible::Description && !view.algorithm().showsFocus
             ? textInReadingOrder(view.board().drawing)
             : QAccessibleWidget::text(kind);

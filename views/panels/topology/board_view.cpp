@@ -130,7 +130,8 @@ void BoardView::layOut(bool animated)
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
     } else if (render::needsAnimation(m_board->drawing, board.drawing)) {
-        // Rare frames must not make a busy run look calm.
+        // At a low frame rate, changes seem to be far apart even in a busy run, so the threshold
+        // grows with the frame interval.
         const int calm = std::max(calmMilliseconds, 3 * m_run.frameInterval());
         if (!m_moving.isValid() || m_moving.elapsed() >= calm) {
             m_before = m_board->drawing;
@@ -196,7 +197,7 @@ void BoardView::mousePressEvent(QMouseEvent* event)
 void BoardView::wheelEvent(QWheelEvent* event)
 {
     constexpr int perRow = 60;
-    event->accept(); // the nodes behind the board would zoom
+    event->accept(); // otherwise the topology behind the board would zoom
     if (!m_algorithm.controls.empty()) {
         m_wheel -= event->angleDelta().y();
         m_algorithm.scroll(m_wheel / perRow);
@@ -238,7 +239,7 @@ void BoardView::activateRuleControl(const render::RuleControl& control)
     using Kind = render::RuleControl::Kind;
     const auto trace = m_run.trace();
     if (!*m_state || showsPreview()) {
-        return; // the control is of another trace
+        return; // the control belongs to another trace
     }
     m_algorithm.activate(control);
     layOut(false);

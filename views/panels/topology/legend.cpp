@@ -91,7 +91,7 @@ void Legend::paintEvent(QPaintEvent*)
 
 render::LegendTexts Legend::translatedTexts()
 {
-    // {} stays, because the legend fills in the protocol's terms.
+    // The texts keep their {} placeholders, which the legend fills with the protocol's terms.
     render::LegendTexts words;
     words.authority = tr("A thick border: {}").toStdString();
     words.epoch = tr("The node's {}").toStdString();

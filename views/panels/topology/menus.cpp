@@ -69,7 +69,8 @@ void Topology::positionNodeBar()
     const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;
     const auto* known = card != nullptr ? m_run.state()->node(node) : nullptr;
     std::vector<NodeActionBar::Entry> entries;
-    // An open question hides the fields that decide it, and the offers would tell them.
+    // While a lesson's question hides fields, offer no actions, because they could reveal the
+    // answer.
     if (known != nullptr && m_hiddenFields.empty()) {
         for (const auto& group : lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node,
                                                      options().vocabulary)) {
@@ -81,7 +82,8 @@ void Topology::positionNodeBar()
             }
         }
     }
-    // Somebody who follows a request selects nodes by their messages, and wants to see those.
+    // Also hide the bar while the user steps through a request. That selects nodes, and the bar
+    // would cover their messages.
     if (card == nullptr || entries.empty() || (m_run.selection().request() && !hasFocus())) {
         m_nodeBar->hide();
         return;
@@ -254,7 +256,7 @@ void Topology::openMenu(QMenu* menu, QPoint at)
 
 void Topology::contextMenuEvent(QContextMenuEvent* event)
 {
-    // A lesson's stage may have the board alone.
+    // A lesson may show only the board, so the nodes on the board have context menus too.
     const auto at = QPointF(m_board->mapFrom(this, event->pos()));
     const auto onBoard =
         m_board->isVisible() ? m_board->board().drawing.hitTest({at.x(), at.y()}) : HitTarget{};
@@ -262,7 +264,7 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
         return;
     }
     const auto subject = onBoard.kind == HitTarget::Kind::Node ? onBoard : subjectAt(event->pos());
-    // A message's menu also leads to its sending.
+    // A message always has a menu, because the menu can also go to the send event.
     const bool hasMenu = offersFaults() || subject.kind == HitTarget::Kind::Flight
         || (subject.kind == HitTarget::Kind::Node && m_run.perspective().isAvailable());
     switch (hasMenu ? subject.kind : HitTarget::Kind::None) {
@@ -315,7 +317,8 @@ void Topology::announceSelection()
     if (std::exchange(m_announced, node) == node) {
         return;
     }
-    // Qt tells screen readers of a new name, and they read that of the widget with the focus.
+    // Qt notifies screen readers of a new accessible name, and they speak it if the widget has the
+    // focus.
     setAccessibleName(node ? tr("Topology, selected: %1").arg(accessibleText(node))
                            : tr("Topology"));
     if (node && hasFocus()) {
@@ -332,7 +335,8 @@ QString Topology::tooltipOf(const HitTarget& target) const
     const auto& trace = *m_run.trace();
     const auto cut = common::run::SystemFormatter::cutDescription(trace.about());
     const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
-    // Timers, types and fields would say what a lesson has left out.
+    // A staged lesson gets short tooltips, because timers, types and fields would reveal details
+    // that the lesson omits.
     const bool isMessage =
         target.kind == HitTarget::Kind::Flight || target.kind == HitTarget::Kind::Message;
     if (m_run.staging() && target.kind == HitTarget::Kind::Node) {

@@ -25,12 +25,13 @@ QRectF toQRect(const render::Rect& rect)
 struct BarPlacement
 {
     QRectF rect;
-    double covered = std::numeric_limits<double>::max(); ///< the area of cards below the bar
-    bool coversCard = true; ///< or a mark of the selected card
+    /// The area of the cards and other obstacles that the bar covers.
+    double covered = std::numeric_limits<double>::max();
+    bool coversCard = true; ///< also true if it covers a mark of the selected card
 };
 
-/// Tries the sides of the card, the outer side first, because the links run between the cards.
-/// `taken` has what the bar should not cover besides the cards.
+/// Returns the least obstructed position for the bar next to the card. The outer side is tried
+/// first, because the links run between the cards. `taken` lists further areas to avoid.
 BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& room,
                               const render::TopologyLayout& layout, std::vector<QRectF> taken)
 {
@@ -55,8 +56,8 @@ BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& roo
         taken.push_back(toQRect(rect));
         centres << taken.back().center();
     }
-    taken.push_back(centres.boundingRect()); // The messages travel there.
-    taken.push_back(card); // It counts twice.
+    taken.push_back(centres.boundingRect()); // Messages travel in the area between the cards.
+    taken.push_back(card); // Covering the selected card counts twice.
     for (const auto& [client, rect] : layout.clients) {
         taken.push_back(toQRect(rect));
     }
@@ -100,13 +101,14 @@ void NodeActionBar::rebuildButtons()
 {
     for (auto* button : std::exchange(m_buttons, {})) {
         button->hide();
-        button->deleteLater(); // its own click may have led here
+        button->deleteLater(); // this call may come from a click on the button
     }
     const auto add = [this](const QString& text, const QString& tip) {
         auto* button = new QToolButton(this);
         button->setText(escapeMnemonics(text));
         button->setToolTip(plainTooltip(tip));
-        button->setFocusPolicy(Qt::NoFocus); // Return opens the menu, which has the same
+        // Keyboard users press Return, which opens a menu with the same actions.
+        button->setFocusPolicy(Qt::NoFocus);
         button->installEventFilter(this);
         m_buttons.push_back(button);
         button->show();
@@ -156,14 +158,14 @@ void NodeActionBar::showBeside(NodeId node, const render::Drawing& drawing,
                                const std::vector<Entry>& entries)
 {
     if (m_passesDrag) {
-        return; // The pressed button must keep the mouse.
+        return; // The pressed button must keep its mouse grab during a drag.
     }
     if (std::exchange(m_entries, entries) != entries) {
         rebuildButtons();
     }
     const QRectF room(0, 0, drawing.width, drawing.height);
     const auto card = toQRect(*layout.find(node));
-    std::vector<QRectF> marks; // such as a lesson's tag above the card
+    std::vector<QRectF> marks; // for example, a lesson's tag above the card
     for (const auto& item : drawing.items) {
         const auto* shape = std::get_if<render::RectItem>(&item.shape);
         if (shape != nullptr && item.hitTarget.node == node
@@ -171,7 +173,8 @@ void NodeActionBar::showBeside(NodeId node, const render::Drawing& drawing,
             marks.push_back(toQRect(shape->rect));
         }
     }
-    // Takes the longest row that covers no card, or else the short row that covers the least.
+    // Use the longest row of buttons that covers no card. If every row covers a card, use the
+    // shortest row where it covers the least.
     auto count = m_buttons.size() - 1;
     auto best = freestRectBeside(card, QSizeF(widthOf(count), rowHeight()), room, layout, marks);
     while (best.coversCard && count > 1) {

@@ -17,7 +17,8 @@ void Topology::partitionAlong(QPointF from, QPointF to)
     }
 }
 
-/// Below the legend's button. In a flat picture a node is there, so it takes the lower corner.
+/// Places the button below the legend's button. In a wide, low picture a node can be there, and the
+/// button then moves to the lower corner.
 void Topology::positionPartitionButton()
 {
     const auto above = m_legendButton->geometry();

@@ -170,7 +170,7 @@ render::TopologyOptions Topology::options() const
     options.zoom = m_zoom;
     options.vocabulary = m_run.vocabulary();
     options.gauges = m_run.staged().gauges();
-    // The state may belong to an older event, so time is limited to the cursor's instant.
+    // Draw at the cursor's instant. If the state belongs to another event, use the state's time.
     options.now = m_cursor.instant();
     if (m_board->showsPreview()) {
         options.now = m_board->shownState()->now;
@@ -184,7 +184,7 @@ render::TopologyOptions Topology::options() const
         }
     }
     if (!m_theme.reducedMotion() && !options.perspective) {
-        // A lost message falls for about half a second of real time.
+        // A lost message is animated for about half a second of real time.
         const auto& pace = m_run.snapshot().pace;
         const bool plays = m_run.snapshot().running && pace.kind == session::Pace::Kind::Scaled;
         const double seconds = plays ? 0.5 * pace.factor : 0.008;
@@ -271,7 +271,8 @@ void Topology::refresh()
     m_legendButton->show();
     positionNodeBar();
     positionPartitionButton();
-    // The placeholder and the hint for partitions are not in the drawing.
+    // The placeholder and the partition hint are not part of the drawing, so they need a full
+    // repaint.
     const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
     update((isPlain ? common::theme::damageBetween(before, *m_drawing) : rect())
            - m_board->geometry());
@@ -357,7 +358,7 @@ void Topology::toggleLink(NodeId from, NodeId to, bool oneWay)
 
 void Topology::showPreview(trace::TracePtr trace, session::StatePtr state)
 {
-    // A lesson's stage and gauges belong to its own run.
+    // A staged lesson shows no preview, because its staging and gauges apply only to its own run.
     m_board->setPreview(
         {std::move(trace), m_run.state() && !m_run.staging() ? std::move(state) : nullptr});
     refresh();

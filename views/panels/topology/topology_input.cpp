@@ -1,4 +1,4 @@
-// What the mouse, gestures and keys do in the picture of the nodes.
+// Mouse, gesture and keyboard handling of the topology view.
 
 #include "views/common/run/causes/perspective_model.h"
 #include "views/common/run/event_formatter.h"
@@ -27,7 +27,7 @@ using render::HitTarget;
 
 namespace {
 
-constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
+constexpr double zoomStep = 1.25; ///< the zoom factor per key press or wheel notch
 
 QPointF toQt(render::Point point)
 {
@@ -168,7 +168,8 @@ void Topology::wheelEvent(QWheelEvent* event)
     if (m_drawing->items.empty()) {
         return;
     }
-    // Two fingers on a touchpad move a picture that is larger than its view; a wheel has no phase.
+    // A two-finger scroll on a touchpad pans a zoomed-in picture, whereas a mouse wheel zooms. Only
+    // touchpad events have a scroll phase.
     const auto by = event->pixelDelta();
     const bool touchpad = event->phase() != Qt::NoScrollPhase && !by.isNull();
     if (touchpad && m_zoom.factor > 1 && !(event->modifiers() & Qt::ControlModifier)) {
@@ -216,7 +217,8 @@ bool Topology::event(QEvent* event)
 
 bool Topology::focusNextPrevChild(bool next)
 {
-    // The board and the buttons on the picture pass their Tab on to this function.
+    // Qt also calls this function for Tab on the board and on child buttons, which keep the default
+    // behaviour.
     const auto* focused = window()->focusWidget();
     if (m_layout->nodes.empty() || (focused != this && isAncestorOf(focused))) {
         return QWidget::focusNextPrevChild(next);

@@ -103,7 +103,7 @@ QAction* ActionRegistry::operator[](const QString& id) const
 QString ActionRegistry::plainText(const QAction& action)
 {
     auto text = action.text();
-    // Chinese menus put the shortcut behind the text: "打开(&O)…"
+    // Chinese menus put the mnemonic after the text: "打开(&O)…"
     static const QRegularExpression behind(QStringLiteral("\\(&\\w\\)"));
     text.remove(behind);
     text.remove(QLatin1Char('&'));

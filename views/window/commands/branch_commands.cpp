@@ -60,7 +60,8 @@ void BranchCommands::fork()
 
 void BranchCommands::renameBranch()
 {
-    const auto branch = m_shared.run.snapshot().branch(); // a copy: the run goes on meanwhile
+    // Copy the branch, because the run continues while the dialog is open.
+    const auto branch = m_shared.run.snapshot().branch();
     bool accepted = false;
     const auto name = QInputDialog::getText(&m_window, tr("Rename branch"), tr("New name:"),
                                             QLineEdit::Normal, q(branch.name), &accepted);

@@ -55,9 +55,9 @@ void ClipboardCommands::paste()
         return;
     }
     auto text = QGuiApplication::clipboard()->text();
-    // Chats put code between fences.
+    // Text that is copied from a chat often has its code in Markdown fences.
     const QRegularExpression fenced(QStringLiteral(R"((?ms)^```(?:\w*\r?\n)?(.*?)```\s*$)"));
-    QStringList blocks; // an issue has one for each node
+    QStringList blocks; // a bug report may have one log block per node
     for (const auto& match : fenced.globalMatch(text)) {
         blocks << match.captured(1);
     }

@@ -34,7 +34,7 @@
 
 namespace lightcone::window {
 
-/// The order of construction is the order of the palette and of the keyboard help.
+/// The commands appear in the palette and in the keyboard help in the order of their construction.
 WindowCommands::WindowCommands(const WindowContext& shared, ActionRegistry& actions,
                                PanelSet& panels, QMainWindow& window)
     : QObject(&window)
@@ -93,7 +93,8 @@ void WindowCommands::addRunCommands()
         new RunCommands(m_shared, m_actions, *m_files, m_panels, *m_programPanels, m_window);
     m_faults = new FaultCommands(m_shared, m_actions, m_window);
     connect(m_faults, &FaultCommands::statusReported, &notice, &NoticeBar::showInfo);
-    // Queued, because the same change of the run withdraws the sentence of the undo before.
+    // The connection is queued, because the same change of the run hides the previous undo's
+    // notice.
     connect(m_faults, &FaultCommands::undone, this, &WindowCommands::showNoticeUntilChange,
             Qt::QueuedConnection);
     new EditNotices(m_shared.run, notice, m_window);
@@ -114,7 +115,8 @@ void WindowCommands::addRunCommands()
     m_panels.lesson().addCommand(*m_actions["breakIt"]);
 }
 
-/// "Saved" is no longer true after an act, an undo, or in another run.
+/// Shows a notice until the run changes. For example, "Saved" is no longer true after an act, after
+/// an undo, or in another run.
 void WindowCommands::showNoticeUntilChange(const QString& sentence)
 {
     m_panels.notice().showInfo(sentence);
@@ -151,7 +153,8 @@ void WindowCommands::refresh()
     }
 }
 
-/// Disables the commands that need nodes which run, with the reason. An empty one takes that back.
+/// Disables the commands that need running nodes, and shows `why` as the reason. An empty reason
+/// lifts the restriction.
 void WindowCommands::showReadOnlyReason(const QString& why)
 {
     for (const auto* id : {"saveScenario", "saveScenarioAs", "copyText",
@@ -212,7 +215,8 @@ std::vector<PaletteCommand> WindowCommands::paletteEntries()
                 commands.push_back({text, group.title,
                                     action->shortcut().toString(QKeySequence::NativeText),
                                     [action, text] {
-                                        // The run may have gone on: "Pause" must not play.
+                                        // The action may have changed since the palette opened. For
+                                        // example, choosing "Pause" must not start playback.
                                         if (ActionRegistry::plainText(*action) == text) {
                                             action->trigger();
                                         }
@@ -242,7 +246,7 @@ std::vector<PaletteCommand> WindowCommands::paletteEntries()
     return commands;
 }
 
-/// The faults, requests, branches and panels of the open run.
+/// Adds palette entries for the faults, requests, branches and panels of the open run.
 void WindowCommands::addEntriesOfRun(std::vector<PaletteCommand>& commands)
 {
     const auto& run = m_shared.run;

@@ -24,7 +24,7 @@ using session::RunPrefix;
 
 namespace {
 
-/// "seed=7 nodes=5"
+/// Parses settings such as "seed=7 nodes=5".
 Result<std::vector<scenario::parser::Setting>> settingsOf(const QString& words)
 {
     std::vector<scenario::parser::Setting> settings;
@@ -54,7 +54,7 @@ Result<session::Recording> recordingOf(const std::string& path,
     return plan ? session::recordScenario(*plan, work) : plan.error();
 }
 
-/// A scenario without any mistake, and with this one.
+/// Runs the scenario twice: first without any injected bug, then with the bug `mistake`.
 Result<std::array<RunPrefix, 2>>
 runsWithMistake(const std::string& text, const std::string& mistake, const Progress& progress)
 {
@@ -109,7 +109,7 @@ CompareCommands::CompareCommands(const WindowContext& shared, ActionRegistry& ac
 void CompareCommands::refresh()
 {
     const auto& run = m_shared.run;
-    // A scenario that has not started is compared as a whole.
+    // A scenario that has not started can be compared too, because it is then run to its end.
     const bool hasRun =
         run.eventCount() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
     m_actions["compare"]->setEnabled(run.isOpen() && run.trace() && hasRun);
@@ -140,7 +140,8 @@ QString CompareCommands::chooseInjectedBug(const QStringList& mistakes)
     for (const auto& mistake : mistakes) {
         menu.addAction(sentenceOfMistake(m_shared.run.trace()->about(), mistake))->setData(mistake);
     }
-    // Where people have clicked. After a key, the pointer may be outside of the window.
+    // Open the menu at the mouse pointer. After a keyboard shortcut, the pointer may be outside the
+    // window, so use the window's centre in that case.
     const bool inside = m_window.geometry().contains(QCursor::pos());
     const auto* chosen = menu.exec(inside ? QCursor::pos() : m_window.geometry().center());
     return chosen != nullptr ? chosen->data().toString() : QString();
@@ -317,7 +318,8 @@ CompareCommands::runsFor(const pages::compare::CompareDialog::CompareTarget& cho
             return std::array{RunPrefix::from(current), RunPrefix::from(*simulated)};
         };
     }
-    // The same scenario with other settings, or one that has not started, is compared as a whole.
+    // Run the open scenario to its end if it has not started, or if it is compared with itself
+    // under other settings.
     const bool whole = path.endsWith(QStringLiteral(".scenario"))
         && (choice.path == path || snapshot.branch().events == 0);
     return [current = snapshot.branch(), own = whole ? path.toStdString() : std::string(),
@@ -344,7 +346,7 @@ CompareCommands::runsFor(const pages::compare::CompareDialog::CompareTarget& cho
     };
 }
 
-/// False if the user has cancelled, or has been told of an error.
+/// Creates and analyses both runs. Returns false if the user cancels, or after showing an error.
 bool CompareCommands::compare(const QString& doing, const RunMaker& make,
                               pages::compare::ComparedRuns& into)
 {

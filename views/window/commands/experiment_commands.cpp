@@ -47,7 +47,7 @@ Result<scenario::parser::Scenario> scenarioInFile(const QString& path)
     return text ? scenario::parser::parseScenario(*text) : text.error();
 }
 
-/// The scenario, marked to open at its end.
+/// Returns the scenario text with a mark that makes it open at its last event.
 std::string openingAtEnd(const std::string& text, const Progress& progress)
 {
     auto parsed = scenario::parser::parseScenario(text);
@@ -208,7 +208,7 @@ void ExperimentCommands::showExperiment(const search::experiment::ExperimentDesi
         new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_results);
     connect(page, &ExperimentPage::resultsChanged, this,
             [this](const auto& study) { m_results = study; });
-    // Queued, because the page may be gone afterwards.
+    // The connections are queued, because the handlers may delete the page.
     connect(page, &ExperimentPage::runRequested, this, &ExperimentCommands::openRun,
             Qt::QueuedConnection);
     connect(page, &ExperimentPage::saveRequested, this, &ExperimentCommands::askFile,
@@ -258,7 +258,8 @@ void ExperimentCommands::showPage(QWidget* page)
     emit pageOpened(m_page);
 }
 
-/// A run of an experiment on the open run becomes a branch, so nothing is lost.
+/// Opens one run of the experiment. If the experiment is based on the open run, the new run becomes
+/// a branch, so that no work is lost.
 void ExperimentCommands::openRun(const QString& scenario, const QString& name, bool plays)
 {
     const auto text = scenario.toStdString();

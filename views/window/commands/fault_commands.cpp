@@ -77,7 +77,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, ActionRegistry& action
                 });
 }
 
-/// Whether the newest `load` line of the branch is still in force.
+/// Returns true if the branch's newest `load` line is still in effect.
 bool FaultCommands::hasTraffic()
 {
     const auto& run = m_shared.run;
@@ -99,7 +99,8 @@ void FaultCommands::toggleTraffic()
     run.act(line != lines.end() ? *line : lines.back(), m_shared.cursor.event());
 }
 
-/// The line `heal` ends only cuts. Each click is one act, so that one undo takes it back.
+/// Heals the network. The `heal` line only repairs cut links, and slow or lossy links need `network
+/// reset`. Each click performs only one of the two, so that one undo reverts it.
 void FaultCommands::heal()
 {
     const auto& run = m_shared.run;
@@ -162,7 +163,7 @@ void FaultCommands::undo()
     m_shared.run.pollSoon();
 }
 
-/// An undo can take a long run and its notes away, so it says how much.
+/// Tells the user how much an undo has removed, because it can remove a long run and its notes.
 void FaultCommands::reportUndo()
 {
     const auto before = std::exchange(m_undone, std::nullopt);
@@ -206,7 +207,8 @@ QString FaultCommands::translated(const std::string& reason) const
     return common::run::errorMessage(fail(reason), trace ? trace->about().card.id : std::string());
 }
 
-/// If a user may not heal links, the other faults are not allowed either.
+/// Returns why faults cannot be injected, or an empty string. Checking "heal" is enough: a user who
+/// may not heal links may not inject any other fault either.
 QString FaultCommands::whyCannotInject() const
 {
     const auto refused =
@@ -245,7 +247,8 @@ void FaultCommands::refresh()
     refreshCrashAndPause(acts, why);
 }
 
-/// Undo and Redo name their steps. While an edit is being simulated, Undo cancels that edit.
+/// Updates the texts of Undo and Redo with the names of their steps. While an edit is being
+/// simulated, Undo cancels that edit.
 void FaultCommands::refreshHistory()
 {
     constexpr int maxNameWidth = 360; // pixels
@@ -269,8 +272,9 @@ void FaultCommands::refreshHistory()
     m_actions["redo"]->setEnabled(acts && run.session().canRedo());
 }
 
-/// These two change their meaning with the state of the selected node. They do what their texts
-/// say, even if the node has changed since.
+/// Updates the Crash and Pause actions, which become Restart and Resume depending on the selected
+/// node's state. Each action then does what its text says, even if the node's state has changed
+/// since.
 void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
 {
     const auto name = selectedName();
@@ -350,7 +354,8 @@ void FaultCommands::applyToSelectedNode(Verb verb)
 
 void FaultCommands::askPartition()
 {
-    const auto trace = m_shared.run.trace(); // the window may show another one meanwhile
+    // Keep the trace alive, because the window may switch traces while the dialog is open.
+    const auto trace = m_shared.run.trace();
     dialogs::general::PartitionDialog dialog(trace->about(), m_shared.cursor.node(), &m_window);
     if (dialog.exec() == QDialog::Accepted) {
         act(q(dialog.scenarioLine()));
@@ -407,7 +412,7 @@ void FaultCommands::askRequestOf(NodeId node)
     const auto title = sends ? tr("Send a request from %1") : tr("Send a request to %1");
     const auto label = sends ? tr("Request (the client chooses the node):")
                              : tr("Request (sent only to this node):");
-    // Only the session can check a request, so the prompt sends it before it closes.
+    // Only the session can validate a request, so the dialog sends the request before it closes.
     const auto send = [&](const std::string& text) {
         const auto typed = "request " + text;
         const auto named = typed + (sends ? " from " : " to ") + name.toStdString();
@@ -415,7 +420,8 @@ void FaultCommands::askRequestOf(NodeId node)
         const auto whole = sends || !state
             ? named
             : render::requestLineOf(m_shared.run.trace()->about(), *state, text, node);
-        // If the words name a side themselves, as those of a hint may, they decide.
+        // If the typed text already has a `from` or `to` clause, as a hint's example may, that
+        // clause takes precedence.
         const auto& line = scenario::parser::parseLine(whole) ? whole
             : scenario::parser::parseLine(named)              ? named
                                                               : typed;

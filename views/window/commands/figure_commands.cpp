@@ -52,7 +52,8 @@ FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& acti
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-/// Lists and selected texts keep the key for their own content.
+/// Decides which widget gets the Copy shortcut. Lists and widgets with selected text keep it for
+/// their own content.
 bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() != QEvent::ShortcutOverride
@@ -60,7 +61,7 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
         return false;
     }
     if (watched != parent()) {
-        // A text field would take the key even with nothing to copy.
+        // A text field would consume the shortcut even if no text is selected.
         const auto* field = qobject_cast<QLineEdit*>(watched);
         return field != nullptr && !field->hasSelectedText();
     }
@@ -73,7 +74,8 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
     return event->isAccepted();
 }
 
-/// The title is the scenario's, or else the protocol's.
+/// Returns a job that exports the timeline as it is shown. The figure gets the scenario's title, or
+/// else the protocol's title.
 dialogs::exports::ExportJob FigureCommands::screenJob() const
 {
     const auto& shown = m_canvas.renderedTimeline();

@@ -113,7 +113,8 @@ void NavigationCommands::leaveSelection()
     }
     auto& selection = run.selection();
     const bool isNarrating = m_panels.lesson().player().isNarrating();
-    isNarrating ? selection.clear() : selection.leaveLevel(); // a lesson owns the cursor
+    // A lesson controls the cursor, so the selection is cleared without moving the cursor.
+    isNarrating ? selection.clear() : selection.leaveLevel();
 }
 
 void NavigationCommands::copyExplanation()
@@ -125,7 +126,7 @@ void NavigationCommands::copyExplanation()
         m_panels.notice().showInfo(tr("Open Details or What happened first."));
         return;
     }
-    // A wide window shows two of these panels.
+    // A wide window shows two of these panels, so prefer the panel under the mouse.
     const auto* pointed = std::ranges::find_if(
         explainingPanels, [&](PanelId id) { return stage.panel(id).content->underMouse(); });
     QGuiApplication::clipboard()->setText(

@@ -120,7 +120,8 @@ void RunCommands::refresh()
     m_actions["byHand"]->setChecked(m_shared.playback.isManual());
 }
 
-/// Manual stepping and the library's lessons advance only by their own steps.
+/// Runs the scenario to its end. Manual stepping and the library's lessons advance only by their
+/// own steps, so for them this only moves to the latest event.
 void RunCommands::runToEnd()
 {
     auto& run = m_shared.run;

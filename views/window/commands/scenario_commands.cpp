@@ -97,8 +97,9 @@ void ScenarioCommands::restoreFrom(const ScenarioCommands& old)
     m_pane->document().restoreFrom(old.m_pane->document());
 }
 
-/// Never replaces typed text. A scenario is an edit, which keeps unsaved work as a branch. A saved
-/// session has branches of its own, so it replaces the run, unless the run has unsaved work.
+/// Reloads the file after it has changed on disk, but never replaces typed text. A plain scenario
+/// is applied as an edit, which keeps unsaved work as a branch. A saved session has its own
+/// branches, so it replaces the run, unless the run has unsaved work.
 void ScenarioCommands::reload(const QString& text)
 {
     auto& document = m_pane->document();

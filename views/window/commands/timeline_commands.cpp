@@ -18,7 +18,8 @@ namespace lightcone::window {
 
 namespace {
 
-/// Lets the user tick some names; nothing if the user cancels. A tick applies to all selected rows.
+/// Returns the names that the user ticks, or nullopt if the user cancels. Ticking one row applies
+/// to all selected rows.
 std::optional<QStringList> askSome(QWidget& parent, const QString& question,
                                    const QStringList& names, const QStringList& ticked)
 {
@@ -231,7 +232,7 @@ void TimelineCommands::askFoldedNodes()
     }
 }
 
-/// Without an instant it folds all of them.
+/// Folds the quiet interval that contains `around`, or all quiet intervals if `around` is not set.
 void TimelineCommands::foldIdleTime(std::optional<Instant> around)
 {
     auto folds = render::quietIntervals(*m_shared.run.trace(), EventId(m_shared.run.eventCount()));
@@ -264,7 +265,7 @@ void TimelineCommands::askAnnotationText(EventId event, EventId to)
 {
     const auto trace = m_shared.run.trace();
     if (std::max(event, to).value > m_shared.run.eventCount()) {
-        return; // a lesson has hidden it while a menu was open
+        return; // a lesson has hidden the event while the menu was open
     }
     auto& all = trace->annotations();
     QString text;

@@ -68,7 +68,8 @@ void LessonAuthoring::askNew()
 {
     QFileDialog dialog(&m_window, tr("New lesson"), QDir::homePath(), tr("Scenarios (*.scenario)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setOption(QFileDialog::DontConfirmOverwrite); // a file that exists is kept
+    // No confirmation is needed, because an existing file is not overwritten.
+    dialog.setOption(QFileDialog::DontConfirmOverwrite);
     dialog.setDefaultSuffix(QStringLiteral("scenario"));
     dialog.selectFile(QStringLiteral("my_lesson.scenario"));
     if (dialog.exec() != QDialog::Accepted || !watchFile(dialog.selectedFiles().value(0))) {
@@ -94,15 +95,14 @@ bool LessonAuthoring::watchFile(const QString& path)
     return true;
 }
 
-/// Runs the file up to the step that was shown. An error leaves the last run
-/// that worked.
+/// Reruns the file up to the step that was shown. After an error, the last working run stays open.
 void LessonAuthoring::reloadFile()
 {
     if (m_files.isOpening()) {
         m_file.retry();
         return;
     }
-    // The window itself may have saved its session there.
+    // Ignore the change if the window itself has saved its session to this file.
     if (m_files.sessionFile().path == path()) {
         return;
     }

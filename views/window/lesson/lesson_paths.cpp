@@ -14,7 +14,7 @@ namespace {
 
 constexpr int maxNodesInColumn = 5;
 
-/// What a lesson asks: its summary up to the first full stop or question mark.
+/// Returns the first sentence of a lesson's summary, which states the lesson's question.
 QString firstSentence(const QString& text)
 {
     static const QRegularExpression end(QStringLiteral("[.?!](?=\\s|$)|[。？！]"));
@@ -31,7 +31,8 @@ std::vector<pages::start::LessonPathInfo> LessonPaths::read(const WindowContext&
         pages::start::LessonPathInfo path{
             shelf.title, shelf.subtitle.isEmpty() ? shelf.summary : shelf.subtitle, {}, {}};
         if (!shelf.items.empty()) {
-            // The first lesson shows the problem, often on a single server.
+            // Use the second lesson for the thumbnail. The first lesson introduces the problem,
+            // often on a single server.
             path.cluster = clusterOf(shelf.items[shelf.items.size() > 1 ? 1 : 0].path);
         }
         for (const auto& item : shelf.items) {
@@ -46,7 +47,7 @@ std::vector<pages::start::LessonPathInfo> LessonPaths::read(const WindowContext&
     return paths;
 }
 
-/// The cluster that a lesson starts, as a picture of its protocol.
+/// Returns a thumbnail of the cluster that the lesson starts.
 pages::start::ClusterThumbnail LessonPaths::clusterOf(const QString& lesson)
 {
     if (const auto known = m_clusters.find(lesson); known != m_clusters.end()) {

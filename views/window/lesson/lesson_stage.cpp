@@ -23,7 +23,7 @@ using pages::lesson::LessonPlayer;
 
 namespace {
 
-constexpr int largeColumn = 400; ///< from this width, texts are larger
+constexpr int largeColumn = 400; ///< texts are larger if the column is at least this wide
 
 render::Highlight highlightOf(const scenario::pacing::Focus& focus)
 {
@@ -96,7 +96,7 @@ void LessonStage::connectLesson()
             &common::run::PlaybackController::setManual);
     connect(&transport, &common::run::PlaybackController::changed, this,
             [this] { m_panel->setPlaying(m_shared.playback.isPlaying()); });
-    // Free playback leaves the story.
+    // Starting normal playback leaves the lesson's script.
     connect(&transport, &common::run::PlaybackController::started, this, [this] {
         if (m_player.isOnLessonPath()) {
             m_player.explore();
@@ -127,7 +127,7 @@ void LessonStage::showPuzzleComparison()
     emit pageOpened(page);
 }
 
-/// The keys that a presenter's remote control sends.
+/// Adds shortcuts for Page Up and Page Down, which a presentation remote sends.
 void LessonStage::addPageKeys()
 {
     const auto add = [this](Qt::Key key, auto action) {
@@ -189,7 +189,7 @@ void LessonStage::startIfLesson()
 {
     const auto& run = m_shared.run;
     if (m_player.hasLeftScript()) {
-        m_player.startOver(); // a run that a search has found
+        m_player.startOver(); // for example, a run that a search has found
     }
     // A scenario that has opened as a recording is a lesson on a real system.
     if (run.isOpen()
@@ -240,15 +240,17 @@ void LessonStage::refresh()
         return;
     }
     m_narrating = telling;
-    // In a lesson, a message must not cover the pictures.
+    // In a lesson, notices go into the lesson column, so that they do not cover the pictures.
     const bool noticed = !m_notice.isHidden();
     (telling ? m_panel->notices() : m_stage.banners()).insertWidget(0, &m_notice);
     m_notice.setVisible(noticed);
-    // The column comes after the panels have gone. Together they would enlarge a small window.
+    // Show the lesson column only after the panels are hidden. Both at once would enlarge a small
+    // window.
     m_panel->hide();
     emit narratingChanged(telling);
     for (auto* splitter : m_stage.findChildren<QSplitter*>()) {
-        splitter->updateGeometry(); // or its layout remembers their width
+        // Otherwise the layout would still reserve the width of the hidden panels.
+        splitter->updateGeometry();
     }
     updateColumnWidth();
 }

@@ -17,7 +17,7 @@ namespace {
 
 constexpr int stageFadeMilliseconds = 450;
 
-/// A photograph of a widget. It covers that widget, fades, and deletes itself.
+/// A snapshot of a widget. The snapshot covers that widget, fades out and deletes itself.
 class FadingPicture final : public QWidget
 {
 public:
@@ -137,7 +137,8 @@ void StageFooter::resizeEvent(QResizeEvent* /*event*/)
 void StageFooter::paintEvent(QPaintEvent* /*event*/)
 {
     if (const auto& staging = m_run.staging()) {
-        // The band is centred under the pictures unless it needs the room left of the button.
+        // A single gauge is centred under the pictures. Several gauges use the whole width to the
+        // left of the button.
         const int left = staging->gaugesBelow > 1 ? 0 : width() - m_everything->x();
         QPainter painter(this);
         painter.translate(left, 0);

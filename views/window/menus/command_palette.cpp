@@ -73,7 +73,7 @@ private:
     const common::theme::Theme& m_theme;
 };
 
-/// The best first.
+/// The kinds of match, ordered from best to worst.
 enum class MatchRank : std::uint8_t {
     WholeName,
     Topic,
@@ -84,7 +84,8 @@ enum class MatchRank : std::uint8_t {
     Mention
 };
 
-/// Smaller is better.
+/// Returns the sort key of the command for the typed text, or nullopt if it does not match. A
+/// smaller key is a better match.
 std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed,
                                                  const PaletteCommand& command)
 {
@@ -273,12 +274,13 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event)
         return false;
     }
     switch (event->type()) {
-    case QEvent::ShortcutOverride: // no key reaches the window's commands
+    case QEvent::ShortcutOverride: // Block all shortcuts of the window while the palette is open.
         event->accept();
         return true;
     case QEvent::KeyPress:
         return handleKey(static_cast<QKeyEvent*>(event)->key());
-    case QEvent::FocusOut: // a lesson that goes on below can take the focus
+    // A lesson that continues behind the palette can steal the focus, so take it back.
+    case QEvent::FocusOut:
         QTimer::singleShot(0, this, [this] {
             if (isVisible()) {
                 m_field->setFocus();

@@ -75,8 +75,9 @@ void Menus::addMenu(const QString& title, const QStringList& entries)
     fill();
 }
 
-/// An entry is an action's id, the name of a submenu, or empty for a separator. An action with a
-/// "?" is for few runs, and is listed only while it is possible.
+/// Fills the menu. An entry is an action's id, the name of a submenu, or empty for a separator. An
+/// id that ends with "?" marks an action that applies to few runs, and is listed only while it is
+/// enabled.
 void Menus::fillMenu(QMenu& menu, const QStringList& entries)
 {
     menu.clear();
@@ -96,7 +97,7 @@ void Menus::fillMenu(QMenu& menu, const QStringList& entries)
 
 void Menus::hideRunCommands()
 {
-    // What opens another run, and what is not about any run.
+    // Keep only the commands that open another run, and those that do not depend on a run.
     m_actions.keepOnly(
         {"startPage",  "newRun",        "ownNodes",    "startCluster",   "connect",   "open",
          "openLogs",   "openFolder",    "recover",     "flightRecorder", "quit",      "palette",

@@ -28,7 +28,8 @@ CausesPanel::CausesPanel(PanelSet& panels, ClusterPanel& cluster)
     auto* rows = new QVBoxLayout(content);
     rows->setContentsMargins(Space::wide, Space::medium, Space::wide, Space::medium);
     rows->setSpacing(Space::section);
-    // The perspective is short, and a long history must not hide the way out of it.
+    // The short perspective label comes first, so that a long history cannot push its exit link out
+    // of view.
     rows->addWidget(new panels::causes::PerspectiveLabel(m_shared.theme, m_shared.run, content));
     rows->addWidget(m_history);
     rows->addStretch(1);
@@ -102,7 +103,7 @@ void CausesPanel::showSelectedChain()
     if (change == nullptr) {
         return;
     }
-    // The beginning of a long chain would push the change itself out of view.
+    // Show only the last links of a long chain, so that the change itself stays in view.
     constexpr std::size_t maxLinksInView = 5;
     const auto& events = change->chain.events;
     m_shared.run.selection().setIsolated(false);

@@ -27,7 +27,7 @@ void ChecksPanel::connectTo(WindowCommands& commands)
             &WindowPanel::countsChanged);
 }
 
-/// The title has counts only if some check has not passed.
+/// Updates the tab's title, which shows counts only if some check has not passed.
 void ChecksPanel::refreshTab()
 {
     const auto& checks = m_view->model();

@@ -87,7 +87,7 @@ void ClusterPanel::connectFaults(FaultCommands& faults)
     connect(&m_view, &Topology::linkDialogRequested, &faults, &FaultCommands::askLinkBetween);
 }
 
-/// The settings keep the positions of the nodes for each protocol.
+/// Saves and restores the positions of the nodes, separately for each protocol.
 void ClusterPanel::connectPlacement()
 {
     const auto protocol = [this] { return q(m_shared.run.trace()->about().card.id); };
@@ -109,7 +109,7 @@ void ClusterPanel::setPath(const QString& path)
     showToolsOfLesson();
 }
 
-/// A lesson that sends requests, or picks messages by hand, shows the tools for that.
+/// Shows the controls for sending requests or for manual stepping, if the lesson uses them.
 void ClusterPanel::showToolsOfLesson()
 {
     const auto& trace = m_shared.run.trace();
@@ -142,7 +142,8 @@ void ClusterPanel::showAlgorithm(const QString& rule)
     auto& view = board();
     m_stage.reveal(PanelId::Cluster);
     if (view.showAlgorithm(rule) && view.isHidden()) {
-        m_stage.maximizePanel(PanelId::Cluster); // a small window has no other room for a board
+        // A small window has room for the board only if the panel is maximised.
+        m_stage.maximizePanel(PanelId::Cluster);
     }
     if (view.showAlgorithm(rule)) {
         view.setFocus(Qt::TabFocusReason);

@@ -39,7 +39,8 @@ void DetailsPanel::connectTo(WindowCommands& commands)
     connectRequest(commands);
 }
 
-/// The panel comes to the front with a selection in a picture, and goes back when a selection ends.
+/// Brings the panel to the front when the user selects something in a picture, and sends it back
+/// when the selection ends.
 void DetailsPanel::followSelection()
 {
     auto& run = m_shared.run;

@@ -28,7 +28,8 @@ void EpisodesPanel::connectTo(WindowCommands& commands)
         auto& timeline = m_panels.timeline();
         m_stage.reveal(PanelId::Timeline);
         timeline.showMessages(from, to);
-        if (timeline.canvas().showsSteps()) { // not all of them may fit
+        // The step axis may not fit all messages of the range, so centre on the cursor.
+        if (timeline.canvas().showsSteps()) {
             timeline.canvas().centreOn(m_shared.cursor.instant());
         }
     });

@@ -63,7 +63,8 @@ void FaultStripPanel::beginRun()
     searchNewEvents();
 }
 
-/// A fault during manual stepping has an order, but no meaningful time.
+/// Searches the new events for a load or a fault, which makes the strip visible. Faults during
+/// manual stepping are ignored, because they have an order but no meaningful time.
 void FaultStripPanel::searchNewEvents()
 {
     auto& run = m_shared.run;

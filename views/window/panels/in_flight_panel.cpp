@@ -32,7 +32,8 @@ void InFlightPanel::connectTo(WindowCommands& /*commands*/)
             &WindowPanel::countsChanged);
 }
 
-/// During playback, the count would change too fast to be read.
+/// Updates the tab's title. The count is omitted during playback, where it would change too fast to
+/// be read.
 void InFlightPanel::refreshTab()
 {
     const int messages = m_shared.playback.isPlaying() ? 0 : m_view->model().messageCount();

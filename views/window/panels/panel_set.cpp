@@ -29,7 +29,7 @@ PanelSet::PanelSet(const WindowContext& shared, ActionRegistry& actions, Stage& 
     stage.resetForRun();
 }
 
-/// The panes get their children in the order of the tabs, not in the order of registration.
+/// Adds the panels to the stage in tab order, not in the order of their registration.
 void PanelSet::addTabs()
 {
     std::map<PanelId, StagePanel> tabs;

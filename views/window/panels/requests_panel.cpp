@@ -29,7 +29,8 @@ RequestsPanel::RequestsPanel(PanelSet& panels)
 void RequestsPanel::connectTo(WindowCommands& commands)
 {
     connect(&m_shared.run, &common::run::RunView::requestPicked, this, [this] {
-        if (!m_panels.lesson().player().isNarrating()) { // that would end the lesson
+        // Revealing the Details panel would end a running lesson.
+        if (!m_panels.lesson().player().isNarrating()) {
             m_stage.reveal(PanelId::Details);
         }
         m_stage.reveal(PanelId::Timeline);
@@ -43,7 +44,7 @@ void RequestsPanel::connectTo(WindowCommands& commands)
     auto* filter = &m_panels.filter();
     connect(filter, &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });
-    // An operation's name means nothing in another run.
+    // Clear a filter for one operation, because its name is meaningless in another run.
     connect(&commands.files(), &FileCommands::aboutToReplaceRun, this, [filter] {
         if (filter->query().startsWith(QStringLiteral("operation =="))) {
             filter->setQuery({});

@@ -68,7 +68,7 @@ void SteppingPanel::followMode()
     m_view->setFocus(Qt::OtherFocusReason);
 }
 
-/// The keys of manual stepping also work in a picture that has no use for them.
+/// Handles the keys of manual stepping when the focused picture has ignored them.
 bool SteppingPanel::eventFilter(QObject* watched, QEvent* event)
 {
     return watched == &m_stage && event->type() == QEvent::KeyPress

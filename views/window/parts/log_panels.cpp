@@ -9,7 +9,8 @@ namespace lightcone::window {
 
 namespace {
 
-/// No rule is in doubt, and no remark needs to be read first.
+/// Returns true if the logs have election summaries, but no violations and no remarks that the user
+/// should read first.
 bool hasOnlyElections(const panels::logs::LogDigest& digest)
 {
     return !digest.summaries.empty() && digest.report.remarks.empty()
@@ -73,7 +74,7 @@ void LogPanels::connectTo(const LogCommands& commands, FileCommands& files,
     connect(&files, &FileCommands::aboutToReplaceRun, this, [this] {
         m_needsInitialEvent = true;
         if (m_shown) {
-            m_timeline.filterBy({}); // its topics mean nothing in another run
+            m_timeline.filterBy({}); // the filter's topics do not exist in another run
         }
     });
 }
@@ -98,7 +99,7 @@ void LogPanels::updateVisibility()
     }
     m_stage.bringForward(PanelId::Findings);
     m_stage.revealBeside(PanelId::Lines);
-    // The timeline tells the story. Nodes without a state have little to show.
+    // If the nodes have no state to show, give most of the height to the timeline.
     if (const auto state = trace->about().card.state; !state || state->fields.empty()) {
         m_stage.suggestUpperPercent(33);
     }

@@ -25,8 +25,8 @@ QString titleOfModule(const std::string& name)
                                : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');
 }
 
-/// Returns one sentence if the build that installer/run does behind the window has failed, and
-/// otherwise nothing. That script then creates the file that LIGHTCONE_BUILD_FAILED names.
+/// Returns an error message if the background build of installer/run has failed, and otherwise an
+/// empty string. On failure, that script creates the file named by LIGHTCONE_BUILD_FAILED.
 QString buildFailure()
 {
     const auto file = qEnvironmentVariable("LIGHTCONE_BUILD_FAILED");

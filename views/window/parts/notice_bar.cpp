@@ -44,7 +44,7 @@ NoticeBar::NoticeBar(const common::theme::Theme& theme, QWidget* parent)
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     row->addWidget(m_text, 1);
     m_cancel->setObjectName(QStringLiteral("cancelWork"));
-    m_cancel->setFocusPolicy(Qt::NoFocus); // Esc is its key
+    m_cancel->setFocusPolicy(Qt::NoFocus); // keyboard users cancel with Esc
     m_cancel->hide();
     connect(m_cancel, &QPushButton::clicked, this, &NoticeBar::cancelRequested);
     row->addWidget(m_cancel, 0, Qt::AlignTop);

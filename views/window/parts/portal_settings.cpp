@@ -15,7 +15,7 @@ constexpr const char* appearanceGroup = "org.freedesktop.appearance";
 constexpr const char* gnomeGroup = "org.gnome.desktop.interface";
 constexpr const char* kdeGroup = "org.kde.kdeglobals.General";
 
-/// The window's text suits desktops with fonts up to this size.
+/// The window's default text size suits desktop fonts up to this size. Larger fonts scale it up.
 constexpr double usualFontPoints = 11;
 
 } // namespace
@@ -54,7 +54,7 @@ std::optional<common::theme::ColorScheme> PortalSettings::colorScheme() const
     if (scheme == prefersDark) {
         return common::theme::ColorScheme::Dark;
     }
-    // GNOME leaves its dark mode for "no preference".
+    // When dark mode is turned off, GNOME reports "no preference" instead of "light".
     return scheme == prefersLight || m_wasDark ? std::optional(common::theme::ColorScheme::Light)
                                                : std::nullopt;
 }
@@ -62,12 +62,12 @@ std::optional<common::theme::ColorScheme> PortalSettings::colorScheme() const
 double PortalSettings::textScale() const
 {
     const auto gnome = m_groups.value(gnomeGroup);
-    // "Noto Sans,10,-1,5,50" and "Cantarell 11"
+    // KDE describes its font as "Noto Sans,10,-1,5,50", and GNOME as "Cantarell 11".
     auto points = m_groups.value(kdeGroup).value("font").toString().section(u',', 1, 1).toDouble();
     if (points <= 0) {
         points = gnome.value("font-name").toString().section(u' ', -1).toDouble();
         points = points > 0 ? points : usualFontPoints;
-        // Under X11, Qt gets this factor as the screen's resolution.
+        // Under X11, this factor is already part of the screen resolution that Qt sees.
         if (QGuiApplication::platformName() != u"xcb") {
             points *= gnome.value("text-scaling-factor", 1.0).toDouble();
         }

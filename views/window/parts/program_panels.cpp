@@ -81,7 +81,7 @@ bool ProgramPanels::hasFailed() const
     return m_scenario && m_shared.run.snapshot().finished && hasViolation();
 }
 
-/// Returns the result of a run of programs that is over, or of its recording.
+/// Returns the result of a finished run of programs, or of a recording of such a run.
 real::programs::RecordedResult ProgramPanels::result() const
 {
     const auto& run = m_shared.run;
@@ -93,7 +93,7 @@ real::programs::RecordedResult ProgramPanels::result() const
                   : real::programs::RecordedResult{};
 }
 
-/// Learns what the run that was opened is.
+/// Resets the panels, and reads the scenario and the challenge of the newly opened run.
 void ProgramPanels::resetForRun()
 {
     auto& run = m_shared.run;
@@ -134,7 +134,8 @@ QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::C
         return tr("Clients send requests for %1. The verdict follows when the nodes have settled.")
             .arg(q(time));
     }
-    // The chip of a further target has no room for its evidence.
+    // The evidence for a missed extra target is a sentence that does not fit into its chip, so the
+    // status text shows it.
     using Is = real::programs::TargetOutcome::Status;
     const auto missed =
         std::ranges::find(content.targets, Is::Missed, &real::programs::TargetOutcome::status);
@@ -147,7 +148,8 @@ QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::C
                         : tr("All targets are met.");
 }
 
-/// A race can pass once, so only a count says that the small run passes.
+/// Returns the title for a shrunk run. A run with a race condition can pass by chance, so the title
+/// gives the counts of repeated runs, or says "passed this time".
 QString ProgramPanels::shrunkRunTitle() const
 {
     if (!m_shared.run.snapshot().finished) {
@@ -228,7 +230,8 @@ void ProgramPanels::handleVerdict()
     if (canFollow() && !checks.empty() && checks.front().verdict.isViolated()) {
         m_follow->followValue(std::nullopt);
     }
-    // A run that the person has changed, or that a file has other settings for, solves nothing.
+    // The challenge counts as solved only if the run was started from the dialog and the user has
+    // not changed it. A file could have other settings.
     if (m_challenge != nullptr && m_commands.wasStartedFromDialog() && !run.session().canUndo()
         && real::programs::allMet(modules::loaded<real::programs::Module>().targetOutcomesOf(
             *m_challenge, *run.trace(), EventId(run.eventCount())))) {
@@ -265,7 +268,8 @@ void ProgramPanels::watchProgram()
 {
     auto& settings = m_shared.settings;
     const auto* dialog = m_window.findChild<pages::programs::SeedSearchDialog*>();
-    // The change is noticed later if the person is busy with something else now.
+    // Do not restart while the user is busy with a dialog or has unsaved work. A later check
+    // detects the change.
     if (!settings.programWatch || !settings.lastPrograms || dialog != nullptr
         || QApplication::activeModalWidget() != nullptr || !m_commands.canRestartSilently()) {
         return;
@@ -283,7 +287,7 @@ void ProgramPanels::openSeedSearch(trace::TracePtr failed)
     }
     m_shared.playback.pause();
     m_shrunkFrom = m_shared.settings.shrunk ? m_shrunkFrom : m_challenge;
-    // What the person has done by hand belongs to the runs that are tried.
+    // Include the user's manual acts in the scenario that the search tries.
     const auto text = failed ? fail({}) : m_shared.run.session().toScenarioText();
     const auto acted = text ? scenario::parser::parseScenario(*text) : text.error();
     auto* dialog = new pages::programs::SeedSearchDialog(acted ? *acted : *m_scenario,

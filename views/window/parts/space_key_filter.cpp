@@ -22,7 +22,8 @@ bool SpaceKeyFilter::eventFilter(QObject* watched, QEvent* event)
         }
         return false;
     }
-    // A text field takes the key itself. Buttons do not, and the shortcut would win.
+    // Let Space press a button that was focused with Tab. Unlike a text field, a button does not
+    // override the window's Space shortcut by itself.
     const bool isButton = qobject_cast<const QAbstractButton*>(watched) != nullptr
         || qobject_cast<const QComboBox*>(watched) != nullptr;
     if (event->type() == QEvent::ShortcutOverride && m_byTab && isButton

@@ -13,24 +13,26 @@ namespace {
 constexpr QSizeF minScreenSize(960, 540);
 constexpr QSizeF minPresentationSize(840, 500);
 
-/// QHighDpiScaling::setGlobalFactor(double), which applies QT_SCALE_FACTOR. Qt has no public way to
-/// change that factor, and its private headers would tie the program to one build of Qt. The symbol
-/// includes the parameter's type; a Qt without it leaves the size as it is.
+/// Returns QHighDpiScaling::setGlobalFactor(double), which applies QT_SCALE_FACTOR. Qt has no
+/// public way to change that factor, and its private headers would tie the program to one build of
+/// Qt. The mangled name includes the parameter type. If Qt lacks the symbol, this returns nullptr
+/// and the scale stays unchanged.
 auto globalFactorSetter()
 {
     return reinterpret_cast<void (*)(double)>(
         dlsym(RTLD_DEFAULT, "_ZN15QHighDpiScaling15setGlobalFactorEd"));
 }
 
-/// Returns the largest multiple of the step that leaves the screen this size; at least 1.
+/// Returns the largest scale factor at which the screen still measures at least `minSize`. The
+/// factor is a multiple of the step, and at least 1.
 double maxFactorFor(QSizeF minSize, double currentFactor)
 {
     const auto* screen = QGuiApplication::primaryScreen();
     if (screen == nullptr || globalFactorSetter() == nullptr) {
         return currentFactor;
     }
-    const auto room =
-        QSizeF(screen->size() + QSize(1, 1)) * currentFactor; // Qt has rounded the size
+    // Add one pixel, because Qt has rounded the screen size.
+    const auto room = QSizeF(screen->size() + QSize(1, 1)) * currentFactor;
     const auto max = std::min(room.width() / minSize.width(), room.height() / minSize.height());
     return std::max(1.0, std::floor(max / UiScaler::step) * UiScaler::step);
 }
@@ -56,7 +58,7 @@ void UiScaler::setFactor(double factor)
     }
     m_factor = factor;
     const auto given = qEnvironmentVariable("QT_SCALE_FACTOR").toDouble();
-    // Qt warns that windows exist.
+    // Suppress Qt's warning about changing the factor while windows exist.
     const auto handler =
         qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
     setGlobalFactor(factor * (given > 0 ? given : 1));

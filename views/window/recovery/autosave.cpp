@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::chrono::seconds autosaveInterval(1);
 
-/// A run that only advances is written less often, because it can be run again.
+/// If the run has only advanced, it is saved less often, because it can be simulated again.
 constexpr std::chrono::seconds autosaveProgressInterval(5);
 
 } // namespace
@@ -122,7 +122,7 @@ void Autosave::saveIfChanged()
     }
 }
 
-/// No earlier order may be waiting, because it could belong to another session.
+/// Starts a save job. No earlier job may be pending, because it could belong to another session.
 void Autosave::startJob(SaveJob order)
 {
     {
@@ -138,7 +138,8 @@ void Autosave::startJob(SaveJob order)
             this,
             [this, done, hasCopy] {
                 --m_pending;
-                if (!done || hasCopy) { // otherwise nothing was learned about the disk
+                // A successful job without a copy wrote nothing, so it says nothing about the disk.
+                if (!done || hasCopy) {
                     handleResult(done);
                 }
             },
@@ -149,14 +150,15 @@ void Autosave::startJob(SaveJob order)
 void Autosave::handleResult(const Result<void>& done)
 {
     const auto before = std::exchange(m_failure, done ? std::nullopt : std::optional(done.error()));
-    // An error of the disk names a file. One of the session does not, and must not hide it.
+    // Report the first failure, and each change between a disk error and a session error. Only disk
+    // errors name a file. An earlier session error must not hide a disk error.
     if (m_failure && (!before || before->file.empty() != m_failure->file.empty())) {
         emit failed(tr("Autosave failed, so a crash would lose unsaved work. %1")
                         .arg(common::run::errorText(done.error())));
     }
 }
 
-/// The session may end after this call.
+/// Stops autosaving and removes the copy. The session may be destroyed after this call.
 void Autosave::discard()
 {
     m_timer.stop();
@@ -208,7 +210,7 @@ Result<void> Autosave::update(const SaveJob& order)
     return written;
 }
 
-/// The whole run, because its logs may have been rotated, or only pasted.
+/// Saves the whole run as a recording, because its logs may have been rotated or only pasted.
 Result<void> Autosave::updateRecording(const SaveJob& order)
 {
     auto work = order.trace->annotations().encode(EventId(order.trace->size()));

@@ -20,7 +20,7 @@
 namespace lightcone::window {
 namespace {
 
-/// whole: becomes whether the session has all that the copy has.
+/// Restores a session from an autosaved copy. Sets `whole` to whether everything was restored.
 Result<std::unique_ptr<session::Session>> sessionOfCopy(const UnsavedCopy& copy,
                                                         const UnsavedCopy::Content& content,
                                                         const Progress& progress, bool& whole)
@@ -190,7 +190,8 @@ void RecoveryDialog::recover()
         }
         return opened;
     };
-    // A copy of release 0.5 cannot tell whether the file has changed, so Save asks for a name.
+    // A copy from release 0.5 has no checksum to detect changes of the file, so Save asks for a
+    // name.
     const bool knowsFile = !content.sessionFile.checksum.isEmpty();
     if (!m_files.replaceRun({content.path, tr("Recovering %1…").arg(content.name),
                              tr("Cannot recover %1").arg(content.name), open})) {
@@ -202,7 +203,8 @@ void RecoveryDialog::recover()
     if (whole) {
         m_autosave.adoptCopy(offer.copy);
     } else {
-        offer.copy->markOpening(false); // it stays, because it has more than the open run
+        // Keep the copy, because it contains more than the recovered run.
+        offer.copy->markOpening(false);
     }
     accept();
     m_files.announceOpened(content.session);
@@ -238,7 +240,8 @@ void RecoveryDialog::discard()
     }
 }
 
-/// Leaves no row selected, so that a double click cannot remove two copies.
+/// Removes the selected copy. No row is selected afterwards, so that a double click cannot remove
+/// two copies.
 void RecoveryDialog::removeChosen(const QString& message)
 {
     const auto row = selectedCopy() - m_copies.data();

@@ -16,7 +16,7 @@
 namespace lightcone::window {
 namespace {
 
-/// Begins the last line of a copy. It is a comment, so the file stays a scenario.
+/// The prefix of a copy's last line. That line is a comment, so the file stays a valid scenario.
 constexpr const char* copyTrailer = "# unsaved ";
 constexpr qint64 maxCopyBytes = qint64{64} << 20;
 constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
@@ -92,7 +92,7 @@ std::vector<std::shared_ptr<UnsavedCopy>> UnsavedCopy::takeAbandoned(const QStri
     for (const auto& entry : entries) {
         const std::shared_ptr<UnsavedCopy> copy(new UnsavedCopy(entry.filePath()));
         const auto isWritten = [&copy] { return QFileInfo(copy->file()).isFile(); };
-        // The owner of a new, empty folder may be about to lock it.
+        // Skip a new, empty folder, because the process that created it may be about to lock it.
         if ((!isWritten() && entry.lastModified() > anHourAgo) || !copy->lock()) {
             continue;
         }
@@ -142,7 +142,7 @@ UnsavedCopy::Content UnsavedCopy::read() const
     const auto session = at < 0 ? bytes : bytes.left(at + 1);
     const auto about = QJsonDocument::fromJson(bytes.mid(at + start.size())).object();
     if (about["sha256"].toString() != checksumOf(session)) {
-        // A recording has checksums of its own.
+        // A recording has its own checksums, so it may still be usable.
         const bool recorded = QFileInfo(recordingFile()).isFile();
         return {.session = session.toStdString(), .recorded = recorded, .damaged = true};
     }
@@ -156,7 +156,8 @@ UnsavedCopy::Content UnsavedCopy::read() const
 
 Result<void> UnsavedCopy::remove()
 {
-    // The scenario goes first: another process would take it as soon as the lock is deleted.
+    // Remove the scenario file first. Otherwise another process could claim the copy as soon as the
+    // lock file is deleted.
     std::error_code error;
     std::filesystem::remove(file().toStdString(), error);
     if (error) {

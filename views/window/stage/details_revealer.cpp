@@ -24,7 +24,7 @@ DetailsRevealer::DetailsRevealer(Stage& stage, common::run::RunView& run)
         }
     });
     connect(&run, &common::run::RunView::actAccepted, this, [this] {
-        // Whoever delivers a message from the details wants to see its effect there.
+        // Keep Details in front if the act came from it, so that the user sees the effect there.
         const auto& details = *m_stage.panel(PanelId::Details).content;
         if (!details.underMouse() && !details.isAncestorOf(details.window()->focusWidget())) {
             restoreCoveredPanel();
@@ -42,7 +42,7 @@ bool DetailsRevealer::eventFilter(QObject* watched, QEvent* event)
             nodes != nullptr && type == QEvent::MouseButtonRelease) {
             const auto at = static_cast<QMouseEvent*>(event)->position();
             const auto hit = nodes->drawing().hitTest({at.x(), at.y()}, 5);
-            // A click on the selected node selects it anew.
+            // A click on the already selected node counts as a new selection.
             node = hit.kind == render::HitTarget::Kind::Node ? NodeId() : node;
         }
         QTimer::singleShot(0, this,
@@ -51,7 +51,8 @@ bool DetailsRevealer::eventFilter(QObject* watched, QEvent* event)
     return false;
 }
 
-/// The arguments are what was selected before the click or the key.
+/// Reveals the Details panel if the selection has changed. The arguments are the selection before
+/// the click or key press.
 void DetailsRevealer::revealIfChanged(NodeId node, EventId event)
 {
     const bool selects = m_cursor.node()

@@ -9,7 +9,8 @@ namespace lightcone::window {
 
 namespace {
 
-// In pixels from the middle of a lane. Further away, a drag pans an overview that is zoomed in.
+// Distances from the middle of a lane, in pixels. A drag that starts further away pans the
+// zoomed-in overview instead.
 constexpr double lanePressReach = 8;
 constexpr double laneDropReach = 24;
 
@@ -116,7 +117,7 @@ void FaultStripPane::addLaneCommands(QMenu& menu, QPointF at)
     if (const auto* bar = barAt(at)) {
         m_strip->addFaultCommands(menu, *bar);
     }
-    // The step axis has no constant resolution, and shows single messages.
+    // The step axis has no constant time scale. It shows single messages, so snap to 1 ms there.
     const auto& scale = m_canvas.scale();
     const auto step = scale.steps ? Duration(std::chrono::milliseconds(1))
                                   : roundTickInterval(scale, panels::strip::keyStep);
@@ -143,7 +144,7 @@ std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) c
     DragTarget target{at};
     target.bar.node = node;
     if (const auto* bar = barAt(at); bar != nullptr && editor().canEdit(*bar)) {
-        // The lane shows one occurrence.
+        // The lane shows a single occurrence of a repeating fault, so use that occurrence's times.
         const auto start = m_run.timeOf(m_canvas.subjectAt(at).event);
         const double left = scale.x(start);
         const double right = scale.x(bar->to ? start + (*bar->to - bar->from) : m_run.now());
@@ -156,7 +157,8 @@ std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) c
     return target;
 }
 
-/// While an edit is being applied, the lanes show a preview, whose events are not those of the run.
+/// Finds the drag target among the strip's bars. This is needed while an edit is being applied,
+/// because the lanes then show a preview with other events than the run.
 FaultStripPane::DragTarget FaultStripPane::targetInOldRun(QPointF at, NodeId node) const
 {
     using faults::actions::Verb;
@@ -212,7 +214,8 @@ void FaultStripPane::drag(const DragTarget& target, const QMouseEvent& event)
     });
 }
 
-/// The canvas sees each press, so a click without a drag selects as usual.
+/// Handles fault drags on the lanes. The canvas also receives each mouse press, so a click without
+/// a drag selects as usual.
 bool FaultStripPane::eventFilter(QObject* /*watched*/, QEvent* event)
 {
     const auto type = event->type();

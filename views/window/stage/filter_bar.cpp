@@ -80,7 +80,8 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
     resetForRun();
 }
 
-/// A filter that makes no sense in the new run stays in the field, with the reason.
+/// Applies the filter to a new run. If the filter is invalid there, it stays in the field together
+/// with its error.
 void FilterBar::resetForRun()
 {
     const auto examples = m_run.trace() ? common::run::ExampleQueries(m_run.trace()->about())

@@ -97,7 +97,8 @@ bool InjectedFaultsButton::confirmLeave(common::run::RunView& run, QWidget& wind
 {
     const auto* watch = run.isOpen() ? run.session().liveWatch() : nullptr;
     const auto faults = run.snapshot().injected;
-    // Without a connection, it is not known what this operator may do.
+    // Without a connection, the operator's permissions are unknown, so do not assume read-only
+    // access.
     const bool onlyWatches = !mayEndFaults(run.snapshot())
         && std::ranges::count(run.snapshot().nodes, session::LiveNode::State::Connected,
                               &session::LiveNode::state)

@@ -58,11 +58,11 @@ void MaximizeButtons::positionButtons()
 
     const auto& board = m_topology.board();
     const int right = !board.isHidden() && board.x() > margin ? board.x() : m_topology.width();
-    // A lesson may leave the nodes out.
+    // Hide the nodes' button if a lesson shows only the board.
     m_nodes->setVisible(board.isHidden() || board.geometry().topLeft() != QPoint(margin, margin)
                         || m_nodes->isChecked());
     m_nodes->move(right - margin - m_nodes->width() + 1, margin - 1);
-    m_board->move(board.width() - m_board->width() + 1, -1); // clear of the board's key
+    m_board->move(board.width() - m_board->width() + 1, -1); // keeps clear of the board's legend
 }
 
 } // namespace lightcone::window

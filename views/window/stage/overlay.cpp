@@ -36,7 +36,7 @@ bool Overlay::eventFilter(QObject* watched, QEvent* event)
     return false;
 }
 
-/// Banners are translucent.
+/// Paints an opaque background, because the banners themselves are translucent.
 void Overlay::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);

@@ -98,7 +98,7 @@ void Pane::setPanels(const std::vector<const StagePanel*>& panels, const StagePa
                            shown);
         }
     };
-    // The front comes last. Two panels at once could enlarge a small window.
+    // Show the front panel last. Two visible panels at once could enlarge a small window.
     for (const auto* panel : panels) {
         if (panel != front) {
             place(*panel, false);
@@ -137,7 +137,7 @@ void Pane::listTabs(const std::vector<const StagePanel*>& panels, const StagePan
     while (m_tabs->count() > static_cast<int>(m_listed.size())) {
         m_tabs->removeTab(m_tabs->count() - 1);
     }
-    m_tabs->updateGeometry(); // a hidden bar does not tell its layout
+    m_tabs->updateGeometry(); // a hidden tab bar does not notify its layout
 }
 
 void Pane::updateTabTitle(const StagePanel& panel)
@@ -168,7 +168,7 @@ void Pane::paintEvent(QPaintEvent* /*event*/)
     if (m_style != PaneStyle::Card) {
         return;
     }
-    // A view with a background of its own lends it to the whole card.
+    // If the front view has its own background colour, the whole card uses that colour.
     const bool lends = m_front != nullptr && m_front->autoFillBackground();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);

@@ -35,7 +35,8 @@ RateSlider::RateSlider(const WindowContext& shared, QWidget* parent)
     m_slider->setFocusPolicy(Qt::TabFocus);
     m_label->setProperty("kind", "muted");
     m_label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    // A label that grew would move the slider under the pointer.
+    // Reserve the width of the highest rate. A growing label would move the slider under the
+    // pointer.
     showRate(sliderRates.back());
     m_label->setMinimumWidth(m_label->sizeHint().width());
 

@@ -31,7 +31,7 @@ QHBoxLayout* makeControlRow()
     return row;
 }
 
-/// Its row decides its width, whatever its text.
+/// Lets the row decide the control's width, regardless of the control's text.
 void shareRow(QWidget& control)
 {
     control.setProperty("control", true);
@@ -135,7 +135,8 @@ QLayout* RunControls::makeMessageRow()
     row->addWidget(makeButton(m_actions["byHand"], Qt::ToolButtonTextOnly), 7);
     for (const auto* id : {"traffic", "byHand"}) {
         connect(m_actions[id], &QAction::changed, this, [this] {
-            // While stepping, the list has the requests, and the menus have the rest.
+            // Hide these rows during manual stepping. The list of choices then offers the requests,
+            // and the menus offer the other actions.
             const bool isStepping = m_actions["byHand"]->isChecked();
             m_actRow->setVisible(!isStepping);
             m_messageRow->setVisible(m_actions["byHand"]->isEnabled() && !isStepping
@@ -153,7 +154,8 @@ void RunControls::sendFirstSample()
     }
 }
 
-/// A run without timers stops when its last request has been served. The next request continues it.
+/// Resumes a run that has stopped for lack of events. A run without timers stops after serving its
+/// last request, and the next request should continue it.
 void RunControls::playIfIdle()
 {
     if (m_shared.run.snapshot().status.kind == session::Status::Kind::NothingLeft
@@ -266,7 +268,7 @@ void RunControls::focusRequest()
     m_request->selectAll();
 }
 
-// An empty field sends the sample that it displays.
+// Sends the typed request. If the field is empty, sends the sample that the field displays.
 void RunControls::sendRequest()
 {
     auto words = m_request->text().trimmed();

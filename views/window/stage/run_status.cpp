@@ -22,7 +22,7 @@ using common::run::EventFormatter;
 
 namespace {
 
-/// Empty if real nodes are shown whole.
+/// Returns a text on the limits of following real nodes, or an empty string if there are none.
 QString limitsOfFollowing(const session::FollowStatus& following)
 {
     using Kind = session::FollowStatus::Kind;
@@ -65,7 +65,8 @@ RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
     for (auto* label : {m_activity, m_position, m_origin, m_missing}) {
         label->setProperty("kind", "small");
         label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(label != m_position); // which changes with each frame
+        // The position label does not wrap, because its text changes with each frame.
+        label->setWordWrap(label != m_position);
         label->setMinimumWidth(1);
     }
     m_toEnd->setObjectName(QStringLiteral("toEnd"));
@@ -117,8 +118,8 @@ void RunStatus::refresh()
     m_toEnd->setVisible(open
                         && (run.isBehindRealNodes()
                             || (!m_shared.cursor.followsEnd() && !m_shared.playback.atEnd())));
-    // A simulation's heading says enough. Real nodes need the warning, and their what-ifs the
-    // reassurance.
+    // A plain simulation needs no label for its origin. Real nodes need the warning that faults are
+    // real, and their simulated forks need the note that faults are not.
     m_origin->setVisible(
         open && (run.showsRealNodes() || (run.abilities().grow && !run.abilities().repeat)));
     if (!open) {
@@ -169,7 +170,7 @@ void RunStatus::showActivity()
                                 : "text"));
 }
 
-/// Says whether a fault touches anything real.
+/// Returns a text that tells the user whether injected faults affect real nodes.
 QString RunStatus::originText() const
 {
     const auto& run = m_shared.run;

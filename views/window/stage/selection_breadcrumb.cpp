@@ -42,7 +42,7 @@ SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme,
     row->addWidget(button, 0, Qt::AlignTop);
 
     connect(button, &QToolButton::clicked, &back, &QAction::trigger);
-    // Queued, because the link replaces the text that it stands in.
+    // The connection is queued, because activating a link replaces the text that contains it.
     connect(
         m_path, &QLabel::linkActivated, this,
         [this](const QString& depth) { m_run.selection().truncate(depth.toUInt()); },
@@ -97,7 +97,7 @@ void SelectionBreadcrumb::refresh()
         label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
     }
     m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));
-    // The list of choices says where the cursor is.
+    // During manual stepping, the list of choices already shows the current step.
     const bool isOnlyStep = levels.empty() || levels.front() == common::run::Selection::Level::Step;
     const bool isNeeded = !isOnlyStep || !m_run.stepper().isActive();
     auto policy = m_back->sizePolicy();

@@ -81,7 +81,7 @@ void Stage::build()
     fillWithRows(*m_column)->addWidget(makePane(PaneSlot::Column, Pane::PaneStyle::Plain, m_column),
                                        1);
 
-    // The nodes and the board bring their own margins.
+    // The upper pane needs no margin of its own, because the topology and the board have theirs.
     m_middle = new QWidget(m_columns);
     auto* middle = fillWithRows(*m_middle, {0, Space::tight, Space::tight, Space::tight});
     m_narrationBand = new QWidget(m_middle);
@@ -201,7 +201,7 @@ Stage::PaneSlot Stage::paneSlotOf(PanelId id) const
     case PanelArea::LowerOrSide:
         break;
     }
-    // Beside the scenario, the timeline has no room for the tabs of the lists.
+    // If the scenario is shown too, the timeline's pane has no room for the tabs of the lists.
     const bool isBeside = isSplit() || (panel(PanelId::Scenario).offered && !m_narrow);
     return isBeside ? PaneSlot::Side : PaneSlot::Lower;
 }
@@ -289,7 +289,8 @@ void Stage::arrange()
          {&pane(PaneSlot::Side), isPaneVisible(PaneSlot::Side)},
          {m_below, below},
          {m_middle, below || isPaneVisible(PaneSlot::Upper)}}};
-    for (const bool shown : {false, true}) { // what goes makes room first
+    // Hide parts before showing others, so that their space is free.
+    for (const bool shown : {false, true}) {
         for (const auto& [part, requested] : parts) {
             if (requested == shown) {
                 part->setVisible(shown);
@@ -300,7 +301,7 @@ void Stage::arrange()
     emit arranged();
 }
 
-/// Splitters scale these sizes to the room that they have.
+/// Sets the sizes of the splitters, which scale them to the available space.
 void Stage::applySizes()
 {
     const auto chosen = [](int size, int usual) { return size > 0 ? size : usual; };
@@ -313,9 +314,10 @@ void Stage::applySizes()
         {column, std::max((m_lesson ? width() - columnWidthFor(width()) : width()) - beside, 1),
          aside});
 
-    constexpr int scale = 100; // above any minimum size, which would distort the shares
-    // The overview gives two of its rows to the strip. Messages, lists and charts need their
-    // height.
+    // Scale the percentages above any minimum size, which would otherwise distort the proportions.
+    constexpr int scale = 100;
+    // The fault strip replaces two rows of the overview, so the lower pane can be smaller.
+    // Messages, lists and charts still need their full height.
     const int forStrip = showsStrip() && !m_showsMessages && isInFront(PanelId::Timeline) ? 6 : 0;
     const int usual = m_lesson ? usualUpperShare : freeUpperShare;
     const int upper = m_presenting
@@ -440,7 +442,8 @@ void Stage::toggleMaximized()
 void Stage::setLesson(bool lesson)
 {
     m_lesson = lesson;
-    at(PanelId::Scenario).offered &= !lesson; // the text has the answers
+    // A lesson hides the scenario text, which contains the answers.
+    at(PanelId::Scenario).offered &= !lesson;
     m_maximized.reset();
     at(PanelId::Cluster).raised = ++m_raises;
     bringForward(isInFront(PanelId::Scenario) ? PanelId::Scenario : PanelId::Timeline);
@@ -499,7 +502,8 @@ void Stage::resetForRun()
     for (const auto id : {PanelId::Episodes, PanelId::Cluster, PanelId::Timeline}) {
         at(id).raised = ++m_raises;
     }
-    if (edits) { // typing opens runs, and must not hide the text
+    // Keep the editor in front, because typing in it opens new runs.
+    if (edits) {
         at(PanelId::Scenario).raised = ++m_raises;
     }
     arrange();
@@ -558,7 +562,8 @@ void Stage::resizeEvent(QResizeEvent* event)
     }
 }
 
-/// The pictures accept every mouse button, so the back button would never arrive here.
+/// Intercepts the mouse's back button. The pictures accept every mouse button, so the event would
+/// never propagate to the stage.
 bool Stage::eventFilter(QObject* watched, QEvent* event)
 {
     const bool isBack =

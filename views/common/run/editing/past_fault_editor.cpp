@@ -34,7 +34,8 @@ bool PastFaultEditor::tryEdit(const std::vector<std::string>& lines, EventId at,
     std::vector<faults::actions::Act> acts;
     QStringList texts;
     for (const auto& text : lines) {
-        // The session reports invalid lines, and lines with a time or a duration.
+        // Leave invalid lines, and lines with a time or a duration, to the session, which reports
+        // them.
         const auto line = scenario::parser::parseLine(text, branch.trace->about().card.id);
         const auto* act = line ? std::get_if<faults::actions::Act>(&line->statement) : nullptr;
         if (act == nullptr || line->when || line->length || line->repetition
@@ -83,7 +84,7 @@ void PastFaultEditor::finishRequest()
     advance();
 }
 
-/// Takes the next step of the first request, if the session and the worker are ready for it.
+/// Advances the first queued edit by one phase, if the session and the worker are ready.
 void PastFaultEditor::advance()
 {
     if (!isBusy()) {
@@ -116,7 +117,8 @@ void PastFaultEditor::advance()
                && snapshot.branch().now == m_base.now) {
         apply();
     } else {
-        simulate(); // again, if the user has extended the run meanwhile
+        // Starts the simulation, or repeats it if the user has extended the run in the meantime.
+        simulate();
     }
 }
 
@@ -170,7 +172,8 @@ void PastFaultEditor::apply()
     if (result
         && session::applyEdit(m_run.session(), m_base.trace, *result, {name().toStdString()})) {
         m_phase = Phase::Applying;
-        m_run.selection().truncate(0); // its event numbers mean other events in the edited run
+        // The selection's event numbers would refer to other events in the edited run.
+        m_run.selection().truncate(0);
         m_run.pollSoon();
         emit changed();
         return;

@@ -11,8 +11,9 @@
 namespace lightcone::common::run {
 namespace {
 
-/// Adds the folders in which a rename can change the file that the path leads to: the file's own
-/// folder, and that of each symbolic link on the way. `linksLeft` ends a cycle of links.
+/// Adds every folder in which a rename can change the file that `path` resolves to. These are the
+/// file's own folder and the folder of each symbolic link in the path. `linksLeft` stops the
+/// recursion if the links form a cycle.
 void addFoldersLeadingTo(const std::filesystem::path& path, QStringList& folders, int& linksLeft)
 {
     std::error_code error;
@@ -31,8 +32,9 @@ void addFoldersLeadingTo(const std::filesystem::path& path, QStringList& folders
     }
 }
 
-/// Makes the watcher watch the file that the path leads to now, and nothing else. Many editors save
-/// by replacing the file, which ends the watch of the old one, so its folders are watched too.
+/// Replaces all watches with watches for the file that `path` currently resolves to. Many editors
+/// save by replacing the file, which ends the watch on the old file. The folders that lead to the
+/// file are therefore watched too.
 void renewWatches(QFileSystemWatcher& watcher, const QString& path)
 {
     if (const auto old = watcher.files() + watcher.directories(); !old.isEmpty()) {
@@ -43,7 +45,7 @@ void renewWatches(QFileSystemWatcher& watcher, const QString& path)
     }
     const QFileInfo file(path);
     QStringList paths;
-    int linksLeft = 40; // as in Linux
+    int linksLeft = 40; // the limit that Linux uses for symbolic links
     addFoldersLeadingTo(file.absoluteFilePath().toStdString(), paths, linksLeft);
     paths.removeDuplicates();
     if (file.isFile()) {

@@ -20,7 +20,7 @@ ExampleQueries::ExampleQueries(const trace::RunInfo& about)
     if (!place || state->fields[*place].shape->enumerators.empty()) {
         return;
     }
-    // The role that a reader asks for: the leader, the primary, the coordinator.
+    // Use the role that users most likely query: the leader, the primary or the coordinator.
     const auto& roles = state->fields[*place].shape->enumerators;
     const auto strong =
         std::ranges::find(roles, describe::Tone::Strong, &describe::EnumeratorShape::tone);

@@ -24,7 +24,7 @@ QueryCompleter::QueryCompleter(QLineEdit& field, const RunView& run, analysis::q
                 words << QString::fromStdString(word);
             }
         }
-        // People type small letters: "lea" means leader before LeadershipTransferred.
+        // Users type in lower case, so "lea" should offer `leader` before `LeadershipTransferred`.
         std::stable_partition(words.begin(), words.end(),
                               [](const QString& word) { return !word[0].isUpper(); });
         m_completions.setStringList(words);
@@ -36,7 +36,8 @@ QueryCompleter::QueryCompleter(QLineEdit& field, const RunView& run, analysis::q
             &QueryCompleter::insertCompletion);
 }
 
-/// Tab takes a word. Enter takes only a chosen one; otherwise it belongs to the field.
+/// Handles keys in the completion popup. Tab inserts a completion. Enter inserts a completion only
+/// if the user has selected one, and otherwise goes to the text field.
 bool QueryCompleter::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::KeyPress && watched == popup()) {
@@ -68,7 +69,8 @@ void QueryCompleter::showCompletions()
     const auto word = wordBeforeCursor();
     setCompletionPrefix(word);
     if (completionCount() == 0) {
-        setCompletionPrefix(word.section(u'.', -1)); // a field of a node: n3.term
+        // Complete only the part after the last dot, such as the field name in `n3.term`.
+        setCompletionPrefix(word.section(u'.', -1));
     }
     if (completionPrefix().isEmpty() || completionCount() == 0
         || m_completions.stringList().contains(completionPrefix())) {

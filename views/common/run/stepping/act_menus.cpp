@@ -28,7 +28,8 @@ std::vector<faults::actions::MenuAction> messageActionsOf(const RunView& run, Ev
                        ProtocolTranslations::forProtocol(run.trace()->about().card.id).get());
 }
 
-/// A cursor that follows the end may not have heard of the newest events yet.
+/// Returns the event at which a user's act applies. A cursor that follows the end may lag behind
+/// the newest events, so the last event is used in that case.
 EventId actingEventOf(const RunView& run)
 {
     return run.cursor().followsEnd() ? EventId(run.eventCount()) : run.cursor().event();
@@ -49,7 +50,8 @@ EventId ActMenus::momentOf(const RunView& run, EventId message)
     while (before < last && !endsNext()) {
         ++before.value;
     }
-    // The message may have been picked by hand, and a branch cannot begin within that act.
+    // If the user delivered the message manually, an Act event precedes the delivery. A branch
+    // cannot begin between the two, so begin before the act.
     if (before < last && before > message && trace[before].kind == Kind::Act) {
         --before.value;
     }
@@ -92,7 +94,8 @@ void ActMenus::addMessageCommands(QMenu& menu, RunView& run, EventId message)
     const auto at = momentOf(run, message);
     menu.setToolTipsVisible(true);
     for (const auto& each : messageActionsOf(run, message)) {
-        // Just before its arrival, delivering a message would change nothing.
+        // Delivering a message just before it arrives anyway would change nothing. So "deliver"
+        // then applies at the send event.
         const bool deliversAtOnce = at != actingEventOf(run)
             && each.line == lineOf(faults::actions::Verb::DeliverMessage, messageArgument(message));
         addAct(menu, run, q(each.label), each.line, deliversAtOnce ? message : at);

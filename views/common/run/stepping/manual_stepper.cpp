@@ -39,7 +39,8 @@ void ManualStepper::restrictTo(std::shared_ptr<const session::AllowedChoices> al
     }
     m_allowed = std::move(allowed);
     *m_shown = {};
-    if (m_allowed && m_isActive) { // otherwise the mode is about to change
+    // With no restriction, or with stepping inactive, the mode is about to change anyway.
+    if (m_allowed && m_isActive) {
         applyMode();
     }
 }
@@ -72,7 +73,8 @@ ManualStepper::Moment ManualStepper::momentAtCursor() const
 {
     const EventId last(m_run.eventCount());
     const auto& cursor = m_run.cursor();
-    // A cursor that follows the end hears of new events after this object.
+    // A cursor that follows the end is notified of new events later than this object, so its event
+    // can be outdated.
     const auto event = cursor.followsEnd() ? last : std::min(cursor.event(), last);
     return {event, event == last ? m_run.now() : m_run.timeOf(event), event == last};
 }
@@ -123,12 +125,14 @@ void ManualStepper::followRun()
         }
         m_worker->submit(makeJob());
     }
-    if (m_waitingChoices > 0) { // after all views have heard of the change
+    // The call is queued, so that all views handle the change first.
+    if (m_waitingChoices > 0) {
         QMetaObject::invokeMethod(this, &ManualStepper::chooseIfWaiting, Qt::QueuedConnection);
     }
 }
 
-/// Runs on the worker's thread. A new list arrives together with its first preview.
+/// Computes the list of choices, and one preview per call. Runs on the worker thread. A new list is
+/// published together with its first preview.
 bool ManualStepper::work(Job& job)
 {
     const bool isNewList = !job.listed;
@@ -203,7 +207,8 @@ void ManualStepper::execute(session::StepCommand command)
 
 void ManualStepper::chooseSelected()
 {
-    constexpr int maxWaiting = 8; // a key that is held down must not run on after its release
+    // Limits the queued choices, so that stepping stops soon after a held key is released.
+    constexpr int maxWaiting = 8;
     if (hasCurrentList()) {
         execute(session::StepCommand::Take);
     } else if (m_isActive) {

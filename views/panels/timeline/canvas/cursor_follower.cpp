@@ -29,7 +29,8 @@ void CursorFollower::follow(Interaction interaction)
     if (!moved && m_lastInstant == m_cursor.instant()) {
         return;
     }
-    const bool back = m_cursor.instant() < m_lastInstant; // from a later instant to its event
+    // This also detects a move from an instant after an event back to that same event.
+    const bool back = m_cursor.instant() < m_lastInstant;
     m_lastEvent = m_cursor.event();
     m_lastInstant = m_cursor.instant();
     const bool inspects = moved && !m_cursor.followsEnd() && !scrubs;
@@ -76,7 +77,8 @@ void CursorFollower::followSteps(bool jumped, Interaction interaction)
         return;
     }
     const double share = m_viewport.shareAt(m_navigator.cursorX());
-    constexpr double ahead = 0.75; // where the cursor stays while a known past is played
+    // The cursor stays at this fraction of the width while recorded events are replayed.
+    constexpr double ahead = 0.75;
     if (!m_viewport.scale().steps || share < 0 || share > 1) {
         m_stepViewport.anchorAt(event, share > 1 ? ahead : 0.4);
     } else if (share > ahead && !interaction.isSelecting) {
@@ -90,7 +92,7 @@ NodeId CursorFollower::takeSelectedNode(DragMode drag)
     if (std::exchange(m_lastNode, node) != node && node) {
         return node;
     }
-    // While time passes, the cursor stands between events, and the lanes keep still.
+    // During playback, the cursor is between events, and the lanes do not scroll.
     const auto event = m_cursor.event();
     if (m_run.hasEvent(event) && event != m_lastEvent && !m_cursor.followsEnd()
         && drag != DragMode::Scrub && (*m_run.trace())[event].at == m_cursor.instant()) {

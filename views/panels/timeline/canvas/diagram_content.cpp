@@ -58,7 +58,8 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.cursor = m_cursor.instant();
     options.linearization =
         m_run.linearizability() ? m_run.linearizability()->linearization : nullptr;
-    // For an impossible operation, its causal past shows what it could have known.
+    // For an operation that cannot be linearized, show only its causal past. That is everything the
+    // operation could have observed.
     options.pastOnly = !m_run.staging() && options.linearization
         && options.linearization->impossibleAt(options.selected) != nullptr;
     options.lightCone = m_cursor.showsCone() || options.pastOnly;
@@ -69,7 +70,8 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     if (const auto* change = m_run.valueHistory().selectedChange()) {
         options.highlight = {.messages = change->chain.messages};
     }
-    // A lesson's diagram shows what its exported pages show, until the student steps manually.
+    // A lesson's diagram omits node states, as its exported pages do, until the user steps
+    // manually.
     options.states = !m_mode.isLesson() || m_run.stepper().isActive() ? m_run.states() : nullptr;
     options.perspective = m_run.perspective().current();
     options.lesson = m_mode.isLesson();
@@ -129,7 +131,8 @@ RenderRequest DiagramContent::renderRequest() const
     constexpr double minHeightToReserve = 300;
     if (request.trace && m_run.abilities().simulate && !m_run.staging()
         && request.scale.height >= minHeightToReserve) {
-        constexpr std::size_t concurrentClients = 2; // as in a duel; more would crowd the nodes
+        // Two lanes are enough for two competing clients. More would crowd the nodes' lanes.
+        constexpr std::size_t concurrentClients = 2;
         request.options.reservedClientLanes =
             std::min(request.trace->about().clients.size(), concurrentClients);
     }

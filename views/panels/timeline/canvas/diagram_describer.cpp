@@ -31,7 +31,7 @@ QString eventInTip(const trace::Trace& trace, EventId id, const render::Vocabula
     return EventFormatter::plainSentence(vocabulary.staging ? &vocabulary : nullptr, trace, id);
 }
 
-/// The name on the node's lane, unless that is only shortened.
+/// Returns the node's name for a tooltip: the name that the lesson gives it, or else its full name.
 std::string nodeInTip(const common::run::RunView& run, NodeId node)
 {
     const auto& staging = run.staging();
@@ -65,12 +65,13 @@ QString DiagramDescriber::describeEvent(EventId event) const
              describePosition(event));
 }
 
-/// A line that says why the step, or the step behind a message, refused or ignored something.
+/// Returns a line that explains why a step refused or ignored something. For a message, describes
+/// the step that sent it.
 QString DiagramDescriber::describeReason(EventId event) const
 {
     const auto& trace = *m_run.trace();
     auto reason = render::reasonOf(trace, event);
-    // A run without reasons has them for its messages alone.
+    // If the step has no recorded reason, look for a reason on the messages that it sent.
     for (auto effect = EventId(event.value + 1); !reason && trace::isStep(trace[event])
          && effect.value <= m_run.eventCount() && trace[effect].cause == event;
          effect = EventId(effect.value + 1)) {
@@ -108,7 +109,7 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
                               : QString(),
                  QString::fromStdString(about.nameOf(sent.node)).toHtmlEscaped(),
                  QString::fromStdString(about.nameOf(sent.peer)).toHtmlEscaped());
-    // Types and fields would say what a lesson has left out or renamed.
+    // A staged lesson may hide or rename message types and fields, so do not show the raw payload.
     if (m_run.staging()) {
         text = eventInTip(trace, send, m_content.vocabulary()).toHtmlEscaped();
     } else if (sent.payload) {

@@ -37,7 +37,7 @@ void EventSelector::moveCursor(EventId id, NodeSelection nodeSelection)
     m_cursor.setEvent(id, event.at);
 }
 
-/// Does nothing in the gutter.
+/// Moves the cursor to the last event at or before `x`. Does nothing if `x` is in the gutter.
 void EventSelector::moveCursorToX(double x)
 {
     if (x >= m_viewport.scale().gutter) {
@@ -75,7 +75,8 @@ void EventSelector::select(const HitTarget& target, QPointF at)
     }
 }
 
-/// The strip of responses and a bundle of bars stand for many requests. Selects the worst of them.
+/// Selects the clicked request. The response strip and a bundle of bars represent many requests, so
+/// the worst of those requests is selected.
 void EventSelector::selectRequest(const HitTarget& target, double x)
 {
     constexpr double reach = 4;
@@ -86,7 +87,7 @@ void EventSelector::selectRequest(const HitTarget& target, double x)
     const bool isBundle = target.kind == HitTarget::Kind::Bundle
         && (*m_run.trace())[target.event].kind == trace::Kind::Request;
     if (isBundle || (target.kind == HitTarget::Kind::Operation && m_mode.showsOverview())) {
-        // A label can stand beside the requests that it counts.
+        // A label can be drawn next to the requests that it counts, so extend the range to them.
         const auto named = m_run.timeOf(target.event);
         const auto near = scale.at(x + 3 * reach) - scale.at(x);
         const bool isBeside = !isBundle && std::chrono::abs(named - scale.at(x)) > near;
@@ -99,7 +100,8 @@ void EventSelector::selectRequest(const HitTarget& target, double x)
     }
 }
 
-/// Returns the step that refused with this message, or that ignored it; none if neither.
+/// Returns the step that sent this message as a refusal, or the step that ignored the message.
+/// Returns no event otherwise.
 EventId EventSelector::stepWithReason(EventId send, EventId end) const
 {
     const auto& trace = *m_run.trace();
@@ -114,7 +116,8 @@ EventId EventSelector::stepWithReason(EventId send, EventId end) const
     return reason && reason->kind == node::Reason::Kind::Ignores ? end : EventId{};
 }
 
-/// Returns the request, or the reply of an impossible operation, which is more informative.
+/// Returns the event to select for an operation. This is normally the request. If the operation
+/// cannot be linearized, it is the more informative reply.
 EventId EventSelector::eventOfOperation(EventId request) const
 {
     const auto& linearizability = m_run.linearizability();

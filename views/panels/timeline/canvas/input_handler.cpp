@@ -132,7 +132,8 @@ void InputHandler::click(QPointF at)
     }
 }
 
-/// The picture may still show an earlier list, whose indexes stand for other choices.
+/// Takes the clicked choice if it is still valid. The picture may show an earlier list of choices,
+/// whose indexes refer to other entries.
 void InputHandler::choose(const HitTarget& mark)
 {
     auto& stepper = m_run.stepper();
@@ -170,7 +171,8 @@ void InputHandler::mouseDoubleClick(const QMouseEvent& event)
         return;
     }
     const auto subject = m_hitTester.subjectAt(event.position());
-    if (subject.kind == HitTarget::Kind::Choice) { // the second of two quick choices
+    // Treat a double click on a choice as a second, separate choice.
+    if (subject.kind == HitTarget::Kind::Choice) {
         choose(subject);
         return;
     }
@@ -251,7 +253,8 @@ bool InputHandler::selectionKey(const QKeyEvent& event)
         return true;
     case Qt::Key_Up:
     case Qt::Key_Down:
-        if (m_run.stepper().isActive()) { // the keys select a choice
+        // During manual stepping, Up and Down select a choice instead.
+        if (m_run.stepper().isActive()) {
             return false;
         }
         if (const auto& shown = m_pictures.shown()) {

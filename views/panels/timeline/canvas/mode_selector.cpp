@@ -51,7 +51,8 @@ void ModeSelector::setLesson(bool lesson)
 void ModeSelector::chooseForNewRun(bool isAboveStrip)
 {
     const bool live = m_run.showsRealNodes();
-    // The run of another setting or text is best compared in the same picture.
+    // A variant of the run, with another setting or scenario text, keeps the current view mode so
+    // that the two are easy to compare.
     const bool isVariant = isAboveStrip && m_run.eventCount() > 0
         && m_run.snapshot().branches.size() > 1 && m_run.abilities().repeat;
     m_showsOverview = live ? opensOnOverview() : m_showsOverview && isVariant;
@@ -74,7 +75,8 @@ bool ModeSelector::hasTimes() const
     return !m_run.trace() || trace::capabilitiesOf(m_run.trace()->about()).seesTimes;
 }
 
-/// Text logs and histories without roles would have empty lanes.
+/// Returns true if the run has an overview. Text logs and histories without roles have none,
+/// because their lanes would be empty.
 bool ModeSelector::hasOverview() const
 {
     const auto& about = m_run.trace()->about();
@@ -90,7 +92,7 @@ bool ModeSelector::opensOnOverview() const
         return false;
     }
     const auto capabilities = trace::capabilitiesOf(m_run.trace()->about());
-    // Over several seconds, even a few hundred events give only dense, upright arrows.
+    // Over several seconds, even a few hundred events appear only as dense, vertical arrows.
     const bool isLong = m_run.now() > Instant(std::chrono::seconds(5))
         && m_run.eventCount() > maxReadableEvents && !capabilities.readsLines;
     const bool isSavedAtItsEnd = m_run.snapshot().opensAt == EventId(m_run.eventCount());
@@ -112,7 +114,8 @@ bool ModeSelector::hasFewEvents(Instant first, Instant last) const
         <= lastEventAtOrBefore(m_run, first).value + maxEvents;
 }
 
-/// A user who has folded time wants to see the remaining messages.
+/// Returns true if the range has too many events to draw as arrows. Returns false if time is
+/// folded, because the user then wants to see the remaining messages.
 bool ModeSelector::needsOverview(Instant first, Instant last) const
 {
     return !m_isLesson && m_viewport.scale().folds.empty()

@@ -23,7 +23,8 @@ Navigator::Navigator(const QWidget& widget, const common::theme::Cursor& cursor,
 {
 }
 
-/// Ends a command. Steps ignore `target`, because their anchor decides what they show.
+/// Finishes a navigation command by moving to `target`. The step axis ignores `target`, because its
+/// anchor event determines the visible range.
 void Navigator::moveTo(render::TimeScale target)
 {
     m_viewport.setKeepsWholeRun(false);
@@ -37,7 +38,7 @@ void Navigator::moveTo(render::TimeScale target)
     emit viewChanged();
 }
 
-/// Ends a command that shows the interval in the current mode.
+/// Finishes a navigation command by showing the interval on the current axis.
 void Navigator::moveToInterval(Instant first, Instant last)
 {
     if (m_mode.showsSteps()) {
@@ -70,7 +71,8 @@ void Navigator::zoom(double x, double factor)
     }
 }
 
-/// Zooming in makes the arrows longer. Zooming out beyond their normal length switches to time.
+/// Zooms the step axis. Zooming in lengthens the arrows. Zooming out beyond their normal length
+/// switches to the time axis.
 void Navigator::zoomSteps(double x, double factor)
 {
     if (factor > 1 && !m_stepViewport.isZoomedIn()) {
@@ -84,7 +86,8 @@ void Navigator::zoomSteps(double x, double factor)
     refresh();
 }
 
-/// Zooming in switches to steps, and zooming out to the overview.
+/// Zooms the time axis. Zooming in far enough switches to the step axis, and zooming out far enough
+/// switches to the overview.
 void Navigator::zoomTime(double x, double factor)
 {
     const auto zoomed = scale().zoomed(x, factor);
@@ -96,7 +99,8 @@ void Navigator::zoomTime(double x, double factor)
     moveTo(zoomed);
 }
 
-/// Zooming in switches to the messages. Zooming out ends with the whole run in view.
+/// Zooms the overview. Zooming in far enough switches to the message diagram. Zooming out stops
+/// when the whole run is visible.
 void Navigator::zoomOverview(double x, double factor)
 {
     const auto zoomed = scale().zoomed(x, factor);
@@ -104,7 +108,8 @@ void Navigator::zoomOverview(double x, double factor)
         showOverview();
         return;
     }
-    // In an idle cluster a long time has few events, but their arrows would be upright lines.
+    // In an idle cluster, a long range has few events, but their arrows would be vertical lines. So
+    // the overview also stays at a coarse resolution.
     m_mode.setOverview(factor > 1 || zoomed.nanosecondsPerPixel > 5e6
                        || countEvents(m_run, zoomed.first, zoomed.last())
                            > ModeSelector::maxEventsWithArrows / 2);
@@ -174,7 +179,8 @@ void Navigator::showRange(Instant from, Instant to)
     updateSize();
     m_hasFirstView = true;
     m_viewport.clearFolds();
-    // Only the step axis keeps arrows and labels apart, so a longer range gets the overview.
+    // Only the step axis keeps arrows and labels from overlapping. A range that is too long for it
+    // is shown in the overview.
     if (m_mode.isLesson() || from >= to || m_mode.suitsSteps(from, to)
         || (!m_mode.showsOverview() && m_mode.hasFewEvents(from, to)) || !m_mode.hasOverview()) {
         showInterval(from, to);
@@ -300,8 +306,8 @@ void Navigator::beginBranch()
     m_hasFirstView = m_hasFirstView && m_run.isOpen();
 }
 
-/// The resize event is not used for this, because its old size is missing if the event was
-/// postponed until the widget was shown.
+/// Updates the viewport to the widget's size. The resize event is not used for this, because it
+/// lacks the old size if Qt postponed it until the widget was shown.
 void Navigator::updateSize()
 {
     m_viewport.resize(m_widget.width(), m_widget.height(),
@@ -351,7 +357,8 @@ void Navigator::adoptSteps(const RenderedTimelinePtr& previous, const RenderedTi
         m_mode.setSteps(false);
         emit pictureNeeded();
     } else {
-        // An anchor near the picture is the cheapest, and the edges may have moved the old one.
+        // Anchor the axis in the middle of the new picture. Layout is cheapest with a nearby
+        // anchor, and clamping at the ends of the run may have shifted the old anchor.
         m_stepViewport.recentreAnchor();
     }
 }
@@ -366,8 +373,8 @@ render::TimeScale Navigator::wholeRunScale() const
 /// Returns the nanoseconds per pixel at which the run's messages are shown until the user zooms.
 double Navigator::messageResolution() const
 {
-    constexpr double live = 5'000'000; // a live run passes in real time: shows a few seconds
-    constexpr double polled = 50'000'000; // a polled run has few events: shows most of a minute
+    constexpr double live = 5'000'000; // A live run advances in real time, so show a few seconds.
+    constexpr double polled = 50'000'000; // A polled run has few events, so show most of a minute.
     if (!m_run.showsRealNodes() || !m_run.trace()) {
         return Viewport::defaultResolution;
     }

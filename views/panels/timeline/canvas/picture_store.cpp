@@ -6,7 +6,7 @@ namespace lightcone::panels::timeline {
 
 namespace {
 
-/// What may still be shown of a picture when another trace has arrived.
+/// Returns a copy with only those parts of the picture that stay valid when the trace is replaced.
 RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
 {
     return std::make_shared<RenderedTimeline>(RenderedTimeline{.scale = picture.scale,

@@ -11,11 +11,12 @@ namespace lightcone::panels::timeline {
 
 namespace {
 
-/// How far an event that both pictures show has moved; nothing if there is none.
+/// Returns how far an event that both pictures show has moved, in pixels. Returns nullopt if no
+/// common event is found.
 std::optional<double> shiftBetween(const render::TimeScale& from, const render::TimeScale& to)
 {
     const auto& knots = from.steps->positions;
-    // The newest events may still be rearranged, so one in the middle is asked first.
+    // The newest events may still be rearranged, so try an event in the middle first.
     for (const double share : {0.5, 0.7, 0.3, 0.9, 0.1}) {
         const auto& knot = from.steps->positionAt(
             std::min(from.gutter + share * from.plotWidth(), knots.back().x - 1));
@@ -26,8 +27,9 @@ std::optional<double> shiftBetween(const render::TimeScale& from, const render::
     return std::nullopt;
 }
 
-/// How far an earlier picture reaches beyond the left or right edge of the newest; 0 if it does not
-/// touch that edge. Layouts differ, so the two are joined at the event that is nearest to the edge.
+/// Returns how far an earlier picture extends beyond the left or right edge of the newest picture,
+/// or 0 if it does not touch that edge. The two layouts differ, so the pictures are aligned at the
+/// event nearest to the edge.
 double reachBeyond(const render::TimeScale& newest, bool left, const RenderedTimelinePtr& earlier)
 {
     if (!earlier) {
@@ -86,13 +88,15 @@ void SlideAnimation::start(const RenderedTimelinePtr& from, const RenderedTimeli
     }
 }
 
-/// Chooses the picture for the open edge. The newest lags no further than that one can fill.
+/// Chooses the earlier picture that fills the gap at the edge while the newest picture slides in.
+/// Limits the slide offset to the width that this picture can fill.
 void SlideAnimation::fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& newest)
 {
     const bool left = m_offset > 0;
     const auto reachOf = [&](const auto& earlier) { return reachBeyond(newest, left, earlier); };
     const double needed = std::abs(m_offset);
-    // The far end of an earlier picture has arrows that were still under way.
+    // Also replace a picture that extends too far, because its far end shows messages that were
+    // still in flight.
     if (const double kept = reachOf(m_behind); kept < needed || kept > newest.plotWidth() / 2) {
         if (reachOf(m_spare) == 0) {
             m_spare = from;

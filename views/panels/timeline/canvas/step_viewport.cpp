@@ -45,7 +45,7 @@ void StepViewport::stopFollowingEnd()
 {
     const auto& axis = m_viewport.scale().steps;
     if (!m_view->anchor && axis) {
-        // The last knot may be the present, which is no event.
+        // The last position on the axis may be the current time, which is not an event.
         anchorAtKnot(std::min(m_viewport.xAt(0.5), axis->positions.back().x - 1));
     }
 }

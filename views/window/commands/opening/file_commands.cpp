@@ -40,8 +40,8 @@
 namespace lightcone::window {
 namespace {
 
-/// Empty unless Save may write to that file. A scenario that somebody wrote by hand is never
-/// replaced without a question.
+/// Returns the session file at `path` if Save may overwrite it, and otherwise an empty value. A
+/// hand-written scenario is never overwritten without confirmation.
 SessionFile savedSessionAt(const QString& path)
 {
     const QFileInfo file(path);
@@ -83,8 +83,9 @@ QString suggestedFile(const QString& path)
         return QDir::home().filePath(QStringLiteral("run"));
     }
     const QFileInfo file(common::run::pathsIn(path).front());
+    // The second check detects a puzzle that is shipped with Lightcone.
     const bool isInLibrary = file.dir().exists(QStringLiteral("../courses.txt"))
-        || file.dir().exists(QStringLiteral("../scenarios/courses.txt")); // a shipped puzzle
+        || file.dir().exists(QStringLiteral("../scenarios/courses.txt"));
     const bool isOwn = !isInLibrary && QFileInfo(file.absolutePath()).isWritable();
     return (isOwn ? file.absoluteDir() : QDir::home()).filePath(file.completeBaseName());
 }
@@ -120,7 +121,7 @@ QString FileCommands::filesIn(const QMimeData& data)
             paths << QDir::cleanPath(url.toLocalFile());
         }
     }
-    // Of several scenarios or recordings, only one can be open.
+    // Several logs open together, but only the first of several scenarios or recordings is opened.
     const bool areLogs = std::ranges::any_of(paths, LogCommands::needsImport);
     return areLogs ? common::run::fileSetOf(paths) : paths.value(0);
 }
@@ -137,7 +138,8 @@ void FileCommands::open(const QString& requested)
     if (requested.isEmpty()) {
         return;
     }
-    const QString path = requested; // the caller's text can change while the run is replaced
+    // Copy the path, because the caller's string can change while the run is replaced.
+    const QString path = requested;
     if (common::run::pathsIn(path).size() == 1 && QFileInfo(path).suffix() == u"toml") {
         emit clusterRequested(path);
         return;
@@ -151,7 +153,7 @@ void FileCommands::open(const QString& requested)
         return;
     }
     const auto name = QFileInfo(path).fileName();
-    // What starts is the plan that was shown: the file is not read again.
+    // The file is read only once, so that the plan that starts is the plan that the user approved.
     const auto scenario = session::programScenarioIn(path.toStdString());
     std::optional<Result<real::programs::ProgramPlan>> plan;
     if (scenario) {
@@ -171,7 +173,8 @@ void FileCommands::open(const QString& requested)
     std::optional<real::programs::RepeatResult> repeated;
     SessionFile saved;
     const auto read = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
-        saved = savedSessionAt(path); // first, because an editor may save while the run opens
+        // Take the checksum first, because an editor may save the file while the run opens.
+        saved = savedSessionAt(path);
         if (startSystem) {
             return startSystem(progress);
         }
@@ -180,7 +183,8 @@ void FileCommands::open(const QString& requested)
         }
         if (plan) {
             const auto& module = modules::loaded<real::programs::Module>();
-            if ((*plan)->repeats > 1) { // one run of a race says little
+            // A single run says little about a race condition, so the run is repeated.
+            if ((*plan)->repeats > 1) {
                 repeated = module.repeatRun((*plan)->settings, progress);
             }
             return repeated ? module.openReplayableRun(**plan, *repeated->worst)
@@ -346,7 +350,8 @@ void FileCommands::refresh()
     m_actions["saveRun"]->setEnabled(open);
 }
 
-/// No scenario can repeat real nodes, so each of their branches becomes a recording.
+/// Saves the session as a scenario. A run of real nodes cannot be reproduced by a scenario, so each
+/// of its branches is saved as a recording.
 void FileCommands::save()
 {
     if (m_shared.run.abilities().writeScenario) {
@@ -362,13 +367,14 @@ bool FileCommands::saveBranches()
                                [this](const auto& each) { return saveBranch(each); });
 }
 
-/// Empty if the user cancels.
+/// Returns the path to save the session to, or an empty string if the user cancels.
 QString FileCommands::chooseSessionPath(bool askName)
 {
     const auto title = tr("Save session");
     const auto known = m_sessionFile.path;
     auto suggested = known.isEmpty() ? suggestedFile(m_path) + ".scenario" : known;
-    if (known.isEmpty() && QFileInfo::exists(suggested)) { // usually the scenario that was opened
+    // The existing file is usually the opened scenario, so suggest another name.
+    if (known.isEmpty() && QFileInfo::exists(suggested)) {
         suggested = suggestedFile(m_path) + "-session.scenario";
     }
     if (!askName && !known.isEmpty()) {

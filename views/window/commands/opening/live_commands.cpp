@@ -69,7 +69,8 @@ void LiveCommands::askConnect()
                 const auto remembered = dialog->connectionSettings();
                 m_shared.settings.setConnection(remembered);
                 const auto& addresses = remembered.watches.at(remembered.system).addresses;
-                // After a failure the form stays, because it alone has the password.
+                // Keep the form open after a failure, because the password is not stored anywhere
+                // else.
                 if (const QPointer form = dialog;
                     watchSystem(plan, addresses.section(u',', 0, 0)) && form) {
                     form->accept();
@@ -130,7 +131,8 @@ void LiveCommands::connectTo(real::cluster::ConnectPlan plan, const QString& tit
     }
     const auto remember = [this, &plan] {
         m_shared.settings.lastCluster = plan;
-        m_shared.settings.lastCluster->supervisor = nullptr; // the processes end with the run
+        // Do not keep the supervisor, because the node processes must end with the run.
+        m_shared.settings.lastCluster->supervisor = nullptr;
         refresh();
     };
     const auto offerHealth = [&](const Error& error) {
@@ -239,7 +241,8 @@ void LiveCommands::startSystem(const real::systems::SystemPlan& plan)
     }
 }
 
-/// A run from a file is opened again instead, which asks again.
+/// Restarts the last real system. Does nothing for a run from a file. Such a run is reopened
+/// instead, which asks for consent again.
 void LiveCommands::startSystemAgain()
 {
     const auto& trace = m_shared.run.trace();

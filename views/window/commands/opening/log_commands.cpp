@@ -43,7 +43,7 @@ analysis::checkers::VerdictStatus verdictOfRun(const trace::Trace& trace)
     return analysis::checkers::worstStatusOf(analysis::checkers::checksOf(trace));
 }
 
-/// Returns whether the user wants to say how the log is read.
+/// Shows an error about logs. Returns true if the user wants to edit the log mapping.
 bool complainOfLogs(QWidget& window, const QString& title, const QString& sentence,
                     bool isText = false)
 {
@@ -99,7 +99,7 @@ LogCommands::LogCommands(const WindowContext& shared, ActionRegistry& actions, F
 
 bool LogCommands::isScenario(const QString& text)
 {
-    // Comments, a title and the like may stand before its cluster line.
+    // A scenario may have comments, a title or a summary before its `cluster` line.
     static const QRegularExpression begins(
         QStringLiteral(R"(\A\x{feff}?(\s*+#.*+\n)*+\s*+(cluster|title|summary)[ \t])"));
     static const QRegularExpression hasCluster(
@@ -114,7 +114,8 @@ bool LogCommands::needsImport(const QString& set)
     if (common::run::pathsIn(set).size() > 1 || file.isDir() || isListOfLogs(set)) {
         return true;
     }
-    // A pipe can be read only once, and a missing file gets the usual message.
+    // Inspect only regular files. A pipe can be read only once, and a missing file should get the
+    // normal error message.
     QFile content(set);
     if (QStringList{"scenario", "lightcone", "flight"}.contains(file.suffix()) || !file.isFile()
         || !content.open(QIODevice::ReadOnly)) {
@@ -169,7 +170,8 @@ void LogCommands::askLogs()
     }
 }
 
-/// What starts is the plan that was shown: the file is not read again.
+/// Opens a list of logs to follow. The file is read only once, so that the plan that starts is the
+/// plan that the user approved.
 void LogCommands::openList(const QString& file)
 {
     const auto name = common::run::nameOfFileSet(file);
@@ -245,7 +247,8 @@ Result<void> LogCommands::readFiles(LogImport& logs, const Progress& progress)
     return detectFormat(logs);
 }
 
-/// What cannot be read is left to importRuns(), which says why.
+/// Detects the format of the logs. Unreadable input is not reported here, because importRuns()
+/// gives the reason later.
 Result<void> LogCommands::detectFormat(LogImport& logs)
 {
     logs.byMapping = !logs.mapping.isEmpty();
@@ -325,7 +328,8 @@ void LogCommands::beginImport(LogImport logs,
         complainOfLogs(m_window, tr("Cannot open %1").arg(nameOf(logs)), why);
         return;
     }
-    // The same files again, as after another run of a test, stay with the run that was chosen.
+    // If the same files are imported again, for example after rerunning a test, keep the run that
+    // the user chose before.
     const auto requested = m_open && !logs.set.isEmpty() && m_open->set == logs.set
         ? m_open->runs[m_open->shown].report.name
         : std::string();
@@ -394,7 +398,7 @@ bool LogCommands::askMapping(LogImport& logs)
     return true;
 }
 
-/// The run that is offered first is the first with the worst verdict.
+/// Asks which of the imported runs to open. Preselects the first run with the worst verdict.
 bool LogCommands::askRun(LogImport& logs)
 {
     QDialog dialog(&m_window);

@@ -117,7 +117,8 @@ bool ProgramCommands::canRestartSilently() const
     return wasStartedFromDialog() && !m_files.isOpening() && !m_files.hasUnsavedWork();
 }
 
-/// A run from a file is opened again instead, which asks again.
+/// Restarts the last programs. Does nothing for a run from a file. Such a run is reopened instead,
+/// which asks for consent again.
 void ProgramCommands::startAgain()
 {
     const auto& settings = m_shared.settings;
@@ -145,7 +146,8 @@ bool ProgramCommands::start(const real::programs::ProgramPlan& plan, bool watche
     const auto stamp = module.programFingerprint(plan);
     std::optional<real::programs::RepeatResult> repeated;
     const auto open = [&](const Progress& progress) {
-        if (repeats) { // one run of a race says little
+        // A single run says little about a race condition, so the run is repeated.
+        if (repeats) {
             repeated = module.repeatRun(plan.settings, progress);
         }
         const auto kept = repeats ? repeated->worst : shrunk ? shrunk->failing : nullptr;

@@ -19,10 +19,12 @@
 namespace lightcone::window {
 namespace {
 
-/// Stands before a challenge's name in the place of a lesson's file, whose path is absolute.
+/// Marks a lesson's `file` as the name of a challenge. Real lesson files have absolute paths, so
+/// they never begin with this prefix.
 constexpr QLatin1String challengeMark("challenge:");
 
-/// Without lessons while the module is not there.
+/// Returns the lesson path of the challenges. It has no lessons if the programs module is
+/// unavailable.
 pages::start::LessonPathInfo pathOfChallenges(const Settings& settings)
 {
     const auto summary = QCoreApplication::translate("lightcone::window::StartCommands",
@@ -112,7 +114,7 @@ void StartCommands::show()
     m_page->raise();
     m_page->takeFocus();
     m_window.menuBar()->cornerWidget()->setFocusPolicy(Qt::NoFocus);
-    m_window.centralWidget()->setEnabled(false); // so that Tab skips what the page covers
+    m_window.centralWidget()->setEnabled(false); // so that Tab skips the covered widgets
 }
 
 void StartCommands::hide()
@@ -182,7 +184,8 @@ bool StartCommands::startScenario(const QString& scenario)
     return true;
 }
 
-/// What a fault costs shows over seconds, in which single messages cannot be followed.
+/// Plays the run in real time and shows the overview. The impact of a fault develops over seconds,
+/// and single messages cannot be followed at that speed.
 void StartCommands::playUnderLoad()
 {
     m_shared.playback.proposePace(common::run::PlaybackController::realPace);
@@ -190,7 +193,8 @@ void StartCommands::playUnderLoad()
     m_window.findChild<panels::timeline::Timeline*>()->showOverview();
 }
 
-/// A speed that the user has chosen for an earlier run stays only if it is slow enough.
+/// Plays the run slowly enough to follow single messages. The speed of an earlier run is kept only
+/// if it is not faster than the default.
 void StartCommands::playSingleMessages()
 {
     auto& playback = m_shared.playback;
@@ -199,8 +203,8 @@ void StartCommands::playSingleMessages()
     playback.play();
 }
 
-/// A run pauses once after the last line of its scenario. In a run for single messages, that line
-/// only sends the first request, whose messages are still to come.
+/// Resumes playback after the pause at the scenario's last line. In a run that shows single
+/// messages, that line only sends the first request, whose messages have yet to be delivered.
 void StartCommands::playPastLastLine()
 {
     if (m_playsPastLastLine && m_shared.run.snapshot().status.kind == session::Status::Kind::Over) {

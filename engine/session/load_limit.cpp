@@ -12,10 +12,11 @@
 namespace lightcone::session {
 namespace {
 
-/// A lower bound. A request that only waits for a free client takes about 600 bytes.
+/// A lower bound for the memory of one request. Even a request that only waits for a free client
+/// takes about 600 bytes.
 constexpr std::uint64_t minBytesPerRequest = 256;
 
-/// Sums of a scenario's times can overflow a Duration.
+/// Floating-point seconds, because the sum of a scenario's times can overflow a Duration.
 using LoadSeconds = std::chrono::duration<double>;
 
 /// A load whose requests arrive regardless of responses.

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-/// No source runs backwards. Undoing an act replaces a branch's source by one that ends before the
-/// act. Undoing an edit brings back the source from before the edit, with its undoable acts. Both
-/// keep the replaced source for redo.
+/// Implements undo and redo. A source cannot run backwards, so undoing an act replaces the branch's
+/// source by a source that ends before the act. Undoing an edit restores the source from before the
+/// edit, with its undoable acts. In both cases the replaced source is kept for redo.
 namespace lightcone::session {
 namespace {
 
@@ -134,7 +134,7 @@ Result<void> BranchTree::redo(const Progress& progress)
         m_current->hidden = false;
         return {};
     }
-    // Of joined acts, only the run with the last act is needed.
+    // Joined acts are redone together, so skip to the run that contains the last of them.
     auto index = stack.size() - 1;
     for (auto acts = track.source->undoableActCount() + 1;
          index > 0 && !stack[index].edited && !stack[index - 1].edited && !stack[index - 1].child
@@ -171,7 +171,8 @@ void BranchTree::replaceRun(SourcePtr source, const std::string& name, EventId s
     }
 }
 
-/// Exchanges the current run with the run on the other side of an edit.
+/// Swaps the current run with the entry's run, which is the run before an edit (for undo) or after
+/// it (for redo).
 void BranchTree::swapWithEdited(HistoryEntry& entry)
 {
     auto& track = current();
@@ -189,7 +190,8 @@ void BranchTree::swapWithEdited(HistoryEntry& entry)
     }
 }
 
-/// Only the runs that are one undo or one redo away keep their events.
+/// Frees the events of all runs in the undo history, except for the runs that are one undo or one
+/// redo away.
 void BranchTree::releaseDistantRuns()
 {
     for (auto* stack : {&m_current->undoStack, &m_current->redoStack}) {

@@ -25,7 +25,8 @@ void SessionCore::setStepping(Stepping stepping)
 
 void SessionCore::step(std::uint64_t steps)
 {
-    // In real time a step waits for its event, and the user may ask for the next one meanwhile.
+    // A real-time source must wait for the next event, and the user may request more steps during
+    // that wait. Such requests add up.
     const bool addsUp = m_playback.running() && !source().abilities().changePace;
     if (steps > 0) {
         start({PlaybackGoal::Kind::Steps, steps + (addsUp ? m_playback.goal().steps : 0)});

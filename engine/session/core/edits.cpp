@@ -18,7 +18,8 @@ bool runsLesson(const SourceView& view)
         && (view.plan->scenario.stage || std::ranges::any_of(view.plan->scenario.lines, narrates));
 }
 
-/// Whether views can keep what they know of the nodes and of the lesson.
+/// Returns true if both runs have the same cluster line and neither is a lesson. The views can then
+/// keep their state for the nodes and the lesson.
 bool continuesScenario(const SourceView& before, const SourceView& after)
 {
     return before.plan && before.plan->scenario.cluster == after.plan->scenario.cluster
@@ -27,7 +28,8 @@ bool continuesScenario(const SourceView& before, const SourceView& after)
 
 } // namespace
 
-/// The variants of a lesson need not narrate, so the session's first branch counts too.
+/// Returns true for a simulation that is not part of a lesson. A variant of a lesson may have no
+/// narration, so the session's first branch is checked too.
 bool SessionCore::isFreeSimulation(const Abilities& can, const SourceView& own,
                                    const SourceView& first)
 {

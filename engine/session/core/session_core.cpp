@@ -1,4 +1,4 @@
-/// Slices, views and the steps that commands share.
+/// Implements the time slices and views of a session, and the helpers that its commands share.
 #include "engine/session/core/session_core.h"
 
 #include <algorithm>
@@ -124,7 +124,8 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
     return next;
 }
 
-/// Whether the current branch can go on, be acted on or be forked.
+/// Prepares the current source so that it can continue, execute an act or fork. Returns false, and
+/// sets `m_problem`, if that is impossible.
 bool SessionCore::prepareSource()
 {
     const auto report = [this](double part) {
@@ -140,7 +141,8 @@ bool SessionCore::prepareSource()
     return ready.has_value();
 }
 
-/// Call this before a branch becomes current. Returns false if its saved run cannot be simulated.
+/// Simulates a saved branch that has no events yet. Call this before the branch becomes current.
+/// Returns false if the saved run cannot be simulated.
 bool SessionCore::simulateIfSaved(BranchState& track)
 {
     if (!track.source->isUnsimulated()) {
@@ -160,7 +162,8 @@ bool SessionCore::simulateIfSaved(BranchState& track)
     return true;
 }
 
-/// Of the current branch. The news of another one wait until the user is there again.
+/// Applies the pending update of the current branch's source. An update of another branch stays
+/// pending until the user switches to that branch.
 void SessionCore::applySourceUpdate()
 {
     auto news = source().takeUpdate();
@@ -208,7 +211,8 @@ void SessionCore::halt(Source::HaltReason why)
     applySourceUpdate();
 }
 
-/// Pauses around a change of the current branch or of its source.
+/// Pauses playback, and then calls `change`, which switches the current branch or replaces its
+/// source.
 void SessionCore::changeBranch(const std::function<void()>& change)
 {
     m_problem.clear();

@@ -13,7 +13,8 @@ bool isEditInThePast(const faults::actions::Act& act)
 {
     using faults::actions::VerbRole;
     const auto role = faults::actions::roleOf(faults::actions::verbOf(act));
-    // A single message or timer exists only in the run that the user sees.
+    // An act on a single message or timer cannot be an edit, because its target exists only in the
+    // run that the user sees.
     const bool hasTransientTarget = std::holds_alternative<faults::actions::MessageAction>(act)
         || std::holds_alternative<faults::actions::TimerAction>(act);
     return role != VerbRole::Traffic && role != VerbRole::Control && !hasTransientTarget;
@@ -24,7 +25,8 @@ std::optional<Instant> timeOfActAfter(const Branch& branch, EventId event, Insta
     if (event.value >= branch.events) {
         return std::nullopt;
     }
-    // A line runs before the steps of its instant, so the act must follow the event's instant.
+    // A scenario line runs before all steps of the same instant. To come after the event, the act
+    // therefore needs a later time than the event.
     const auto& trace = *branch.trace;
     const auto first = event ? std::max(shown, trace[event].at + Duration(1)) : shown;
     const auto next = trace::eventAt(trace, first - Duration(1)).value + 1;

@@ -1,4 +1,4 @@
-/// The order and the times of a draft's lines.
+/// Maintains the order and the times of a draft's lines.
 #include "engine/session/editing/draft.h"
 
 #include "engine/scenario/parser/named_nodes.h"
@@ -9,7 +9,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Whether a manual act has no meaning without the numbers of events.
+/// Returns true if the line depends on event numbers: it names a message by its number, or it is a
+/// manual act whose time is unknown.
 bool needsEventNumbers(const DraftLine& line)
 {
     const auto* act = std::get_if<faults::actions::MessageAction>(
@@ -17,8 +18,8 @@ bool needsEventNumbers(const DraftLine& line)
     return (act != nullptr && !act->name) || (line.isManual() && line.begin == Instant::max());
 }
 
-/// Whether the occurrences of a line have hit different nodes, so that no name can replace its
-/// role.
+/// Returns true if the occurrences of a repeated line hit different nodes. A role in such a line
+/// cannot be replaced by a single node name.
 bool hitsSeveralTargets(const DraftLine& line)
 {
     return std::ranges::any_of(line.repeats, [&](const LaterOccurrence& each) {
@@ -51,7 +52,8 @@ DraftLine* ScenarioDraft::lineAt(std::size_t number)
     return nullptr;
 }
 
-/// Builds the indices, and limits each `every` to what the run can still do.
+/// Indexes the lines and their repairs. Also removes from each `every` the occurrences that the run
+/// has omitted.
 void ScenarioDraft::beginEditing()
 {
     for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
@@ -90,7 +92,8 @@ std::vector<ScenarioDraft::LineRef> ScenarioDraft::FaultLines::all() const
     return lines;
 }
 
-/// The run may not have reached the repair yet.
+/// Returns the lines that belong to the fault `key`. They include the fault's repair even if the
+/// run has not reached that line yet.
 ScenarioDraft::FaultLines ScenarioDraft::linesOf(LineRef start, EventId key)
 {
     std::vector<LineRef> own;
@@ -124,7 +127,8 @@ ScenarioDraft::FaultLines ScenarioDraft::linesOf(LineRef start, EventId key)
     return lines;
 }
 
-/// The line stays where it is if that is in the order of time. A wait counts by its end.
+/// Sets the line's time to `at`, and moves the line only if it would otherwise be out of time
+/// order. A `run` or `until` line is ordered by the time at which it ends.
 void ScenarioDraft::moveTo(LineRef line, Instant at)
 {
     bool isInOrder = line->isScripted();
@@ -149,7 +153,8 @@ void ScenarioDraft::moveTo(LineRef line, Instant at)
     line->setTime(at);
 }
 
-/// The search for the position starts at `earlier`, a scripted line that is not later.
+/// Inserts a line for the act in time order. The search for its position starts at `earlier`, which
+/// must be a scripted line whose time is not after `at`.
 ScenarioDraft::LineRef ScenarioDraft::insert(const Act& act, Instant at,
                                              std::optional<LineRef> earlier)
 {
@@ -198,7 +203,8 @@ void ScenarioDraft::commentOut(DraftLine& line, const std::string& why)
     }
 }
 
-/// Makes the manual acts from that instant on lines of the script.
+/// Turns the manual acts at or after `from` into scripted lines with a time. Comments out the lines
+/// that are obsolete or depend on event numbers.
 void ScenarioDraft::scheduleFrom(Instant from)
 {
     std::vector<LineRef> manual;
@@ -231,11 +237,13 @@ void ScenarioDraft::convertEventsToTimes()
     }
 }
 
-/// A name that was given before the change still means its node.
+/// Pins the acts at or after `from` to the nodes that they hit, by replacing roles and queries with
+/// node names. A `let` name that was defined before `from` stays, because it still means the same
+/// node.
 void ScenarioDraft::pinFrom(Instant from)
 {
     for (const auto* line : scriptedLines()) {
-        if (!line->obsolete.empty()) { // a line that failed has made an event
+        if (!line->obsolete.empty()) { // a failed line has recorded an event too
             from = std::min(from, line->begin);
         }
     }
@@ -278,7 +286,8 @@ void ScenarioDraft::keepTimes()
         if (line->begin == Instant::max()) {
             return;
         }
-        if (line->waits() && clock > line->begin) { // an act has moved into the wait
+        if (line->waits() && clock > line->begin) {
+            // An act was moved into this wait, so the rest of the wait begins after the act.
             line->begin = *clock;
             line->setTime(std::nullopt);
         }

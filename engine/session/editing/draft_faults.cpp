@@ -1,4 +1,4 @@
-/// The edits of a draft's faults.
+/// Implements the edits of the faults in a draft.
 #include "engine/analysis/requests/request_model.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/scenario/parser/named_nodes.h"
@@ -91,7 +91,8 @@ bool goesToSameKind(const faults::actions::Request& one, const faults::actions::
     return one.body != other.body || kindOf(one) == kindOf(other);
 }
 
-/// A node crashes when it writes to a full disk, so such a fault needs a restart too.
+/// Returns the act if it fills a disk, or else nullptr. A node crashes when it writes to a full
+/// disk, so recovery from this fault also needs a restart.
 const faults::actions::SetDisk* fullDiskOf(const faults::actions::Act& act)
 {
     const auto* disk = std::get_if<faults::actions::SetDisk>(&act);
@@ -150,7 +151,8 @@ Result<void> ScenarioDraft::checkAccepted(const trace::Trace& rerun, EventId fau
     return notAccepted(std::get<faults::actions::Request>(line->act()));
 }
 
-/// Rewrites the later repairs that identify faults like this one by their number.
+/// Rewrites the later repairs that refer to a fault of this kind by number, such as `unrule 2`,
+/// because an edit can change the numbers.
 void ScenarioDraft::renumberFor(const Act& fault)
 {
     if (std::holds_alternative<faults::actions::AddRule>(fault)) {
@@ -200,7 +202,8 @@ Result<void> ScenarioDraft::apply(const DeleteFault& remove)
     }
     separateFault(*fault);
     auto lines = linesOf(find(fault->id()), fault->id());
-    // A partition has replaced the cuts before it, which now need its `heal`.
+    // If the removed fault is a partition that replaced earlier cuts, keep its `heal`. Those cuts
+    // now need the `heal` to end.
     for (const auto* replaced : m_faults->endedBy(fault->id())) {
         const auto line = find(replaced->start);
         if (lines.repair && line != m_lines.end() && !line->line->length
@@ -262,7 +265,8 @@ Result<void> ScenarioDraft::apply(const ChangeFault& change)
         return fail("this action refers to an event number, so it cannot be moved");
     }
 
-    // The line that undoes the fault can come before the restart that ends it.
+    // The repair line can come before the end of the fault. For example, a full disk is repaired
+    // first, and the fault ends when the crashed node restarts.
     auto lines = linesOf(start, fault->id());
     const auto length = start->line->length;
     const auto undoneAt = lines.repair ? (*lines.repair)->begin
@@ -279,7 +283,7 @@ Result<void> ScenarioDraft::apply(const ChangeFault& change)
         const bool isAhead = lines.repair && !(*lines.repair)->event;
         shape.to = isAhead ? undoneAt : saturatedSum(shape.from, undoneAt - start->begin);
     } else if (keepsPendingEnd) {
-        lines.repair.reset(); // only the run can tell its time
+        lines.repair.reset(); // only a run can determine the repair's time
     } else if (endsByItself) {
         shape.to.reset();
     }
@@ -313,8 +317,8 @@ Result<void> ScenarioDraft::apply(const ChangeFault& change)
     return place(lines, shape, recoveryTime);
 }
 
-/// The other lines of the fault follow it to its new targets, or go if they do not fit its new
-/// kind.
+/// Changes the act of a fault. The fault's other lines, such as its repair, get the new targets.
+/// They are removed if they do not fit the new kind of fault.
 void ScenarioDraft::setAct(FaultLines& lines, const Act& requested)
 {
     const auto old = lines.start->act();
@@ -375,8 +379,8 @@ void ScenarioDraft::setCloses(FaultLines& lines, bool closes)
     }
 }
 
-/// Gives a fault whose first line is in place its end and its repetition. The line that undoes the
-/// fault comes `recoveryTime` before the end.
+/// Sets the end and the repetition of a fault whose first line is already in position. The repair
+/// line comes `recoveryTime` before the end.
 Result<void> ScenarioDraft::place(FaultLines& lines, const FaultShape& shape, Duration recoveryTime)
 {
     if (std::holds_alternative<faults::actions::Request>(shape.act)) {
@@ -414,7 +418,7 @@ Result<void> ScenarioDraft::place(FaultLines& lines, const FaultShape& shape, Du
         }
         for (const auto line : lines.recoveries) {
             if (lines.repair && line->begin == (*lines.repair)->begin) {
-                moveTo(line, line->begin); // below the repair
+                moveTo(line, line->begin); // puts the restart below the repair
             }
         }
     }

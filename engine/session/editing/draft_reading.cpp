@@ -1,4 +1,4 @@
-/// What each line of a scenario did in a run.
+/// Determines what each line of a scenario did in a run.
 #include "engine/analysis/requests/request_model.h"
 #include "engine/session/editing/draft.h"
 #include "engine/session/replay/act_targets.h"
@@ -13,10 +13,11 @@
 namespace lightcone::session {
 namespace {
 
-/// The acts that no line has caused directly, by their time: the ends of `for`, and repetitions.
+/// The acts that no line has caused directly, keyed by time. They are the repairs at the end of a
+/// `for` and the later occurrences of an `every`.
 using UnclaimedActs = std::multimap<Instant, LaterOccurrence>;
 
-/// Takes the later occurrences of a line with `every` from `acts`.
+/// Moves the later occurrences of a line with `every` from `acts` into `line.repeats`.
 void readRepeats(DraftLine& line, UnclaimedActs& acts, const trace::RunInfo& about, Instant end)
 {
     const bool mayDiffer = selectsByState(*line.as<faults::actions::Act>(), about);
@@ -38,7 +39,8 @@ void readRepeats(DraftLine& line, UnclaimedActs& acts, const trace::RunInfo& abo
     }
 }
 
-/// `begin` is known, and the line has not failed.
+/// Returns the time at which the line finished, or Instant::max() if that is unknown. `line.begin`
+/// must be known, and the line must not have failed.
 Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState& state,
                   const trace::Trace& trace)
 {
@@ -94,7 +96,8 @@ Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const Simulat
     return scenarioDraft;
 }
 
-/// The branch may have other manual acts than its text. They go to the end, in their order.
+/// Replaces the manual acts of the text by the manual acts of the branch, which may differ. They
+/// are placed at the end of the draft, in the order of their execution.
 void ScenarioDraft::readManualActs(const SimulationView& view)
 {
     Lines manual;
@@ -191,11 +194,13 @@ Result<void> ScenarioDraft::readTargets(const SimulationView& view, const Progre
     return {};
 }
 
-/// The fault list says what the past repairs have ended, and a ledger what the later ones will end.
+/// Finds the faults that each repair line ends. The run's fault list has the answer for repairs
+/// that were executed. A ledger predicts it for repairs that the run has not reached.
 void ScenarioDraft::readRepairs()
 {
     auto ledger = m_rules->emptyLedger();
-    // For the faults that the ledger cannot pair, such as `crash old`: by the text of their repair.
+    // The ledger cannot pair a fault such as `crash old` with its repair. Such faults are looked up
+    // by the text of their repair.
     std::map<std::string, EventId> byRepairText;
     const auto open = [&](const DraftLine& line) {
         if (line.line->length || !m_rules->isLasting(line.act())) {
@@ -214,7 +219,9 @@ void ScenarioDraft::readRepairs()
                 lasting[line.event] = &line;
             }
         } else if (own != nullptr && m_rules->reachOf(line.act(), own->act) == RepairReach::Whole) {
-            line.ended.push_back(own->start); // `disk ok`, while the node is still down
+            // The repair belongs to a fault that continues. For example, `disk ok` repairs a full
+            // disk while the node is still down.
+            line.ended.push_back(own->start);
         } else {
             for (const auto* occurrence : m_faults->endedBy(line.event)) {
                 line.ended.push_back(occurrence->start);

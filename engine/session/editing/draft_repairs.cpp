@@ -1,4 +1,4 @@
-/// The ends of a draft's faults. The end of one fault must never end another.
+/// Maintains the ends of a draft's faults. The end of one fault must never end another fault.
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/editing/draft.h"
 
@@ -29,7 +29,8 @@ bool isActiveAfter(const faults::actions::FaultOccurrence& occurrence, Instant a
 
 } // namespace
 
-/// The end of a `for` undoes only its own fault, so `for` replaces a repair that would do more.
+/// Makes the fault end at `to`. If a repair line would also affect another fault, it is replaced by
+/// `for`, because the end of a `for` undoes only its own fault.
 Result<void> ScenarioDraft::setEnd(FaultLines& lines, Instant to, bool repeats)
 {
     const auto start = lines.start;
@@ -67,7 +68,8 @@ Result<void> ScenarioDraft::setEnd(FaultLines& lines, Instant to, bool repeats)
     return {};
 }
 
-/// A fault with `for` gets a shorter `for`. Any other fault loses the line that repaired it later.
+/// Repairs faults at the time `at`. A fault with `for` gets a shorter `for`. For any other fault,
+/// the new repair replaces the later repair line.
 void ScenarioDraft::addRepair(const Act& repair, Instant at)
 {
     auto ledger = m_rules->emptyLedger();
@@ -131,7 +133,8 @@ bool ScenarioDraft::touchesOtherFault(const Act& repair, Instant at)
            });
 }
 
-/// A node has only one such setting, so the request that repairs one fault would end both.
+/// Fails if a fault that is injected by a request would overlap a fault on the same setting of the
+/// node. The request that repairs either fault would end both.
 Result<void> ScenarioDraft::checkRequestIsAlone(const FaultShape& shape)
 {
     if (shape.repetition.times > 1 && shape.to
@@ -143,7 +146,7 @@ Result<void> ScenarioDraft::checkRequestIsAlone(const FaultShape& shape)
         for (const auto& other : fault.occurrences) {
             const auto line = find(other.start);
             if (line != m_lines.end() && !line->isEdited
-                && (shape.to || shape.from >= other.from) // otherwise the other one replaces it
+                && (shape.to || shape.from >= other.from) // else the other fault replaces it
                 && shape.overlaps(other.from, other.to.value_or(Instant::max()) - Duration(1))
                 && m_rules->reachOf(repair, other.act) != RepairReach::None) {
                 return fail(fmt::format("this fault would overlap '{}'", toText(other.act)));
@@ -187,13 +190,14 @@ void ScenarioDraft::protectFromOtherRepairs(const FaultLines& lines, const Fault
     }
 }
 
-/// Replaces a repair by ends that undo only the faults which it has ended.
+/// Replaces a repair by narrower ends that undo only the faults which the repair originally ended,
+/// and not the edited fault.
 void ScenarioDraft::narrowRepair(LineRef repair, const Act& edited)
 {
     auto faults = repair->ended;
     std::erase_if(faults, [&](EventId key) {
         const auto line = find(key);
-        // The restart after a full disk has no narrower form.
+        // A restart that follows a full disk cannot be replaced by a narrower repair.
         return line == m_lines.end() || line->isEdited
             || (verbOf(repair->act()) == faults::actions::Verb::Restart
                 && !isCrashOrPause(line->act()));
@@ -231,7 +235,8 @@ void ScenarioDraft::nameRule(DraftLine& line)
     line.pin(rule);
 }
 
-/// `end X number 2` means another fault after an edit of an equal fault.
+/// Replaces the `end` lines that could match the edited fault. After the edit, `end X number 2`
+/// might refer to another of several equal faults.
 void ScenarioDraft::replaceEndLines(const Act& fault)
 {
     for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
@@ -243,7 +248,8 @@ void ScenarioDraft::replaceEndLines(const Act& fault)
     }
 }
 
-/// `unrule 2` means another rule after an edit of the rules.
+/// Makes `unrule` lines refer to their rules by name. After an edit of the rules, `unrule 2` might
+/// refer to another rule.
 void ScenarioDraft::nameRemovedRules()
 {
     for (const auto& [key, repair] : m_repairs) {

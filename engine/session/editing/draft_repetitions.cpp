@@ -1,4 +1,4 @@
-/// Lines with `every`, and equal lines at equal intervals.
+/// Edits repetitions, which are written either with `every` or as equal lines at equal intervals.
 #include "engine/faults/actions/verbs.h"
 #include "engine/session/editing/draft.h"
 #include "engine/session/replay/act_targets.h"
@@ -8,8 +8,9 @@
 
 namespace lightcone::session {
 
-/// Cuts a line with `every` into consecutive lines. `startsLine` is asked about each later
-/// occurrence that happened, in order, and then with an unset event about those still to come.
+/// Splits a line with `every` into consecutive lines. `startsLine` decides whether an occurrence
+/// starts a new line. It is called in order for each later occurrence that happened, and then once,
+/// with an unset event, for all occurrences that the run has not reached.
 void ScenarioDraft::splitRepetition(LineRef line,
                                     const std::function<bool(const LaterOccurrence&)>& startsLine)
 {
@@ -38,7 +39,8 @@ void ScenarioDraft::splitRepetition(LineRef line,
     indexLine(line);
 }
 
-/// Returns the line that starts this occurrence and no other.
+/// Gives the occurrence `key` a line of its own, by splitting an `every` if necessary. Returns that
+/// line.
 ScenarioDraft::LineRef ScenarioDraft::separateOccurrence(EventId key)
 {
     if (const auto line = find(key); line != m_lines.end() && line->line->repetition) {
@@ -49,7 +51,7 @@ ScenarioDraft::LineRef ScenarioDraft::separateOccurrence(EventId key)
     return find(key);
 }
 
-/// Splits each line that repeats both this fault and another.
+/// Splits each `every` line whose occurrences belong partly to this fault and partly to another.
 void ScenarioDraft::separateFault(const faults::actions::Fault& fault)
 {
     std::set<const DraftLine*> seen;
@@ -70,8 +72,9 @@ void ScenarioDraft::separateFault(const faults::actions::Fault& fault)
     }
 }
 
-/// A role can select another node each time, so each node that it hit needs a line. The occurrences
-/// that are still to come keep the role.
+/// Replaces the role in an `every` line by node names. A role can select a different node each
+/// time, so the line is split wherever the node changes. Occurrences that the run has not reached
+/// keep the role.
 void ScenarioDraft::pinRepetition(LineRef line, Instant from)
 {
     const auto last = startOfOccurrence(line->begin, line->repetition(),
@@ -147,7 +150,8 @@ ScenarioDraft::LaterLines ScenarioDraft::laterLinesOf(const faults::actions::Fau
     return later;
 }
 
-/// `every` exists only for the verbs of faults, so a request or a restart is written out.
+/// Repeats the line. Only faults support `every`, so a request or a restart gets a separate line
+/// for each occurrence.
 void ScenarioDraft::repeat(LineRef line, faults::actions::Repetition repetition)
 {
     const auto role = roleOf(verbOf(line->act()));
@@ -159,7 +163,8 @@ void ScenarioDraft::repeat(LineRef line, faults::actions::Repetition repetition)
     auto copy = line;
     for (std::uint32_t index = 1; index < repetition.times; ++index) {
         const auto at = startOfOccurrence(line->begin, repetition, index);
-        if (line->isOptional && at > m_end) { // no rerun would find out that the line fails
+        if (line->isOptional && at > m_end) {
+            // The rerun stops at `m_end`, so it could not detect that a later optional line fails.
             break;
         }
         if (!line->isOptional || !touchesOtherFault(line->act(), at)) {

@@ -73,7 +73,7 @@ struct FormTargetReader
     }
 };
 
-/// Returns the kind's line with the form's targets.
+/// Returns the line template of the fault kind, with the form's targets filled in.
 std::string lineWithTargets(const FaultKind& kind, const FaultForm& form)
 {
     const auto names = boost::join(form.targets, " ");
@@ -231,7 +231,8 @@ void FaultFormModel::findOriginalKind()
     }
 }
 
-/// Removes what the form does not show, and what does not change the fault.
+/// Normalizes an act for comparison. Removes the details that the form does not show or that do not
+/// change the fault.
 faults::actions::Act FaultFormModel::comparable(faults::actions::Act act) const
 {
     if (auto* rule = std::get_if<faults::actions::AddRule>(&act)) {
@@ -246,7 +247,8 @@ faults::actions::Act FaultFormModel::comparable(faults::actions::Act act) const
                 return std::ranges::count(m_members, toText(who), &Member::name) > 0;
             });
         };
-        // The unnamed members form a group anyway, so the smaller of two sides is enough.
+        // The members that a partition does not name form a group implicitly. So of two groups that
+        // cover the cluster, keep only the smaller group.
         if (groups.size() == 2 && groups[0].size() + groups[1].size() == m_clusterSize
             && std::ranges::all_of(groups, namesMembers)) {
             groups.erase(groups.begin() + (groups[0].size() <= groups[1].size() ? 1 : 0));
@@ -272,7 +274,7 @@ Result<faults::actions::Act> FaultFormModel::actOfForm(const FaultForm& form) co
     }
     if (const auto at = line.find(strengthPlaceholder); at != std::string::npos) {
         if (value.find_first_of("+-.0123456789") == 0) {
-            std::erase(value, ' '); // "50 ms", but not "exp 3ms"
+            std::erase(value, ' '); // turns "50 ms" into "50ms", but keeps "exp 3ms"
         }
         line.replace(at, strengthPlaceholder.size(),
                      line[at - 1] == '=' ? describe::quoted(value) : value);
@@ -478,7 +480,8 @@ std::vector<NodeId> FaultFormModel::replacementNodes() const
 {
     const auto& form = m_originalForm;
     const auto movable = movableNode();
-    // Only the card could tell which nodes accept a request that no kind describes.
+    // If the request matches no fault kind, the form does not know which nodes accept it. Only the
+    // protocol's card has that information.
     const bool isUnknownRequest = m_kinds[form.kind].shape == FaultTargetShape::None
         && std::holds_alternative<faults::actions::Request>(m_original.act);
     const bool isDirected =

@@ -70,7 +70,8 @@ std::vector<std::string> fixedTermsOf(std::string_view condition)
     return terms;
 }
 
-/// Returns true if the request starts a fault: `slow 10` does if the card has the repair `slow 1`.
+/// Returns true if the request starts a fault. For example, `slow 10` does if the protocol's card
+/// lists `slow 1` as a repair.
 bool hasCardRepair(const node::Card& card, std::string_view request)
 {
     return std::ranges::any_of(card.pictures.episodes, [&](const node::EpisodeCard& row) {

@@ -10,8 +10,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Only a run knows what a role, a query or a `let` selects. So each distinct word counts as a
-/// member of its own, and `restart old` ends `crash old`.
+/// Treats each role, query and `let` name in the act as a node name, because only a run can resolve
+/// them. Equal words then mean the same node, so `restart old` ends `crash old`.
 faults::actions::Act withWordsAsNodes(faults::actions::Act act)
 {
     for (auto* who : scenario::parser::referencesIn(act)) {
@@ -80,7 +80,7 @@ public:
     std::vector<PlannedFault> takeFaults() { return std::move(m_faults); }
 
 private:
-    faults::actions::FaultLedger m_ledger; ///< knows each fault by its number in `m_faults`, from 1
+    faults::actions::FaultLedger m_ledger; ///< identifies a fault by its index in `m_faults` + 1
     std::multimap<Instant, EventId> m_ends; ///< the pending ends of `for`
     std::vector<PlannedFault> m_faults;
 };
@@ -98,7 +98,9 @@ ScenarioSchedule scheduleOf(const scenario::parser::Scenario& scenario)
             continue;
         }
         auto start = startOfLine(line, clock);
-        start = start ? std::max(*start, reached) : start; // `until` does not turn time back
+        // The time after an `until` is unknown, but a line cannot start before the latest known
+        // time.
+        start = start ? std::max(*start, reached) : start;
         clock = finishOfLine(line, start);
         reached = clock.value_or(start.value_or(reached));
         if (std::holds_alternative<scenario::parser::Stop>(line.statement)) {

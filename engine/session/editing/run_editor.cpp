@@ -21,8 +21,8 @@ Result<scenario::parser::PlanPtr> planOfText(const std::string& text,
     return parsed ? preparePlan(std::move(*parsed), {}, known) : parsed.error();
 }
 
-/// Continues with another plan from the last keyframe that its changes do not touch; nullptr if
-/// there is none.
+/// Resumes the run under `plan`, from the last keyframe that the plan's changes do not affect.
+/// Returns nullptr if there is no such keyframe.
 std::unique_ptr<TracedSimulation> resumeWithPlan(const SimulationView& view,
                                                  const scenario::parser::PlanPtr& plan)
 {
@@ -40,7 +40,8 @@ std::unique_ptr<TracedSimulation> resumeWithPlan(const SimulationView& view,
     return nullptr;
 }
 
-/// The states of a resumed simulation, and those of the run that it continues.
+/// Returns the states of a resumed simulation. The states from before the resumption come from
+/// `before`.
 std::shared_ptr<const trace::StateSource>
 statesAfter(std::shared_ptr<const trace::StateSource> before, const SimulationView& view)
 {
@@ -52,8 +53,8 @@ statesAfter(std::shared_ptr<const trace::StateSource> before, const SimulationVi
                                                 EventId(view.inherited.value + 1), std::move(own));
 }
 
-/// Advances past questions while `goesOn` accepts the time of the next event. `end` is the time
-/// that counts as all of the progress.
+/// Advances the simulation while `goesOn` accepts the time of the next event, without stopping at a
+/// lesson's questions. The reported progress reaches 100 % at the time `end`.
 template <class Condition>
 Result<void> advanceWhile(TracedSimulation& simulation, Instant end, const Progress& progress,
                           Condition goesOn)
@@ -81,7 +82,7 @@ Result<void> advanceWhile(TracedSimulation& simulation, Instant end, const Progr
     return {};
 }
 
-/// Finds the first line of a draft that fails, or that keeps a later one from its time.
+/// Finds the first line of a draft that fails, or that would delay a later line.
 class ConflictFinder
 {
 public:
@@ -98,7 +99,8 @@ public:
         }
     }
 
-    /// `next` is the time of the run's next event.
+    /// Returns the conflicting line, or nullptr if there is no conflict so far. `next` is the time
+    /// of the run's next event.
     DraftLine* before(Instant next)
     {
         for (; m_index < m_lines.size(); ++m_index) {
@@ -115,7 +117,7 @@ public:
         return nullptr;
     }
 
-    /// Why that line has failed; empty if it is only late.
+    /// Returns why the line that before() found has failed; empty if that line is only late.
     [[nodiscard]] std::string failure() const
     {
         return m_run.lines()[m_index].status == LineStatus::Failed
@@ -128,7 +130,7 @@ private:
 
     const ScenarioRunner& m_run;
     std::vector<DraftLine*> m_lines;
-    std::vector<Instant> m_due; ///< when each line must be done
+    std::vector<Instant> m_due; ///< the time by which each line must have finished
     std::size_t m_index = 0;
 };
 
@@ -145,7 +147,7 @@ Result<void> resolveConflict(ScenarioDraft& scenarioDraft, DraftLine* line,
     return {};
 }
 
-/// Simulates from the start, so that all keyframes have this plan.
+/// Simulates the plan from the start, so that all keyframes contain this plan.
 Result<EditedRun> runWholePlan(const RunPrefix& old, const scenario::parser::PlanPtr& plan,
                                Instant end, bool toLastLine, const Progress& progress)
 {
@@ -242,9 +244,9 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     auto draft = m_base->draft;
     auto done = draft.edit(edit);
     std::unique_ptr<TracedSimulation> simulation;
-    std::shared_ptr<const trace::StateSource> earlier; // before `simulation` was resumed
+    std::shared_ptr<const trace::StateSource> earlier; // states from before the resumption
     auto fork = m_base->run.last();
-    // Each round resolves one conflict, and goes on from the keyframe before it.
+    // Each iteration resolves one conflict, and resumes from the last keyframe before the conflict.
     while (done) {
         draft.keepTimes();
         const auto plan = m_base->planOf(draft.text());

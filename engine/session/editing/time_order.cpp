@@ -24,8 +24,9 @@ bool usesName(const DraftLine& line, const std::string& name)
                                [&](const auto* who) { return who->source.text == name; });
 }
 
-/// Returns the first line above `moved` that stops the run or finishes after `at`, or else the
-/// nearest `until`, or else `moved`. Sets the times that the text determines.
+/// Returns the first line above `moved` that stops the run or finishes after `at`. Without such a
+/// line, returns the nearest `until` above `moved`, or else `moved`. Also sets `begin` and `end` of
+/// the visited lines, as far as the text determines them.
 DraftLines::iterator firstDelayingLine(DraftLines& lines, DraftLines::iterator moved, Instant at)
 {
     auto until = moved;
@@ -106,7 +107,8 @@ Result<ReorderedText> moveIntoTimeOrder(const scenario::parser::Scenario& scenar
     }
     if (isTimed) {
         keepTimesAfterInsertion(*target, at);
-        // Below `stop`, the next line's time counted from this line.
+        // If the moved line was below `stop`, a relative time on the next line counted from the
+        // moved line. Make that time absolute.
         const auto next = std::find_if(std::next(moved), lines.end(),
                                        [](const DraftLine& each) { return each.isScripted(); });
         if (followsStop && next != lines.end() && next->line->when) {

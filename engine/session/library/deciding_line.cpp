@@ -45,7 +45,8 @@ struct CodeStatement
             || mentions(".mark");
     }
 
-    /// Returns true for a condition that skips a mark in unrecorded runs, or under an injected bug.
+    /// Returns true for a condition that only decides whether a rule is marked. Such a condition
+    /// skips the mark in unrecorded runs or under an injected bug.
     [[nodiscard]] bool isAboutMarks() const
     {
         return startsWithAny({"if (!hasBug("})
@@ -67,7 +68,7 @@ struct CodeStatement
 CodeStatement parseStatements(std::string_view source)
 {
     CodeStatement file;
-    std::vector<std::pair<std::size_t, CodeStatement*>> open; // with their indentation
+    std::vector<std::pair<std::size_t, CodeStatement*>> open; // open blocks and their indentation
     bool isComplete = true;
     for (std::size_t number = 1; !source.empty(); ++number) {
         auto line = source.substr(0, source.find('\n'));
@@ -93,7 +94,8 @@ CodeStatement parseStatements(std::string_view source)
     return file;
 }
 
-/// Returns the line that decides `block.body[index]`, or 0 if that is up to the enclosing block.
+/// Returns the line that decides whether the mark `block.body[index]` is reached. Returns 0 if the
+/// caller must search the enclosing block.
 std::size_t decidingLineIn(const CodeStatement& block, std::size_t index)
 {
     const auto& body = block.body;
@@ -101,13 +103,15 @@ std::size_t decidingLineIn(const CodeStatement& block, std::size_t index)
     if (block.isCondition() && !block.isAboutMarks() && std::ranges::count_if(body, isRule) <= 1) {
         return block.line;
     }
-    // A guard is a condition that only leaves. It has a second statement, its closing brace.
+    // Look for a guard just before the mark: a condition whose body is a single jump, such as
+    // `return`. The guard's closing brace counts as a statement, so the guard is at `index - 2`.
     if (index >= 2 && body[index - 2].isCondition() && body[index - 2].body.size() == 1
         && body[index - 2].body.front().isJump()) {
         return body[index - 2].line;
     }
     const auto mark = body.begin() + static_cast<std::ptrdiff_t>(index);
-    // The action is the next plain statement, the next condition, or the statement before the mark.
+    // Otherwise choose the first of these that exists: the next plain statement, the next
+    // condition, or the last plain statement before the mark.
     const auto isPlainAction = [](const CodeStatement& each) {
         return each.isAction() && !each.isCondition();
     };
@@ -139,12 +143,14 @@ std::size_t findDecidingLine(const CodeStatement& block, std::size_t markLine)
         return std::prev(inner)->line;
     }
     if (inner->text.ends_with('{') && !inner->isCondition()) {
-        return inner->line; // A function that only marks the rule: being called is the decision.
+        // The function only marks the rule, so its first line is the deciding line.
+        return inner->line;
     }
     return decidingLineIn(block, static_cast<std::size_t>(inner - block.body.begin()));
 }
 
-/// Returns the line that a comment selects for the rule in the function around `markLine`, or 0.
+/// Returns the line that a "Rule:" comment selects for `rule` in the function that contains
+/// `markLine`. Returns 0 if there is no such comment.
 std::size_t commentedLineOf(std::string_view source, std::size_t markLine, std::string_view rule)
 {
     constexpr std::string_view prefix = "// Rule:";

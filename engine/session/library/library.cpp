@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::size_t maxHeaderLines = 200;
 
-/// Adds the name behind each "mistake=" of the line.
+/// Adds the name after each "mistake=" in the line to `mistakes`.
 void addMistakes(std::string_view line, std::vector<std::string>& mistakes)
 {
     constexpr std::string_view key = "mistake=";
@@ -30,7 +30,7 @@ void addMistakes(std::string_view line, std::vector<std::string>& mistakes)
         const auto end = std::ranges::find_if_not(
             line, [](unsigned char c) { return ascii::isAlnum(c) || c == '_'; });
         const std::string name(line.begin(), end);
-        // "none" is the run without a mistake.
+        // "mistake=none" means a run without an injected bug.
         if (!name.empty() && name != "none"
             && std::ranges::find(mistakes, name) == mistakes.end()) {
             mistakes.push_back(name);
@@ -47,8 +47,8 @@ void readText(std::ifstream& in, LibraryEntry& entry)
     for (std::size_t number = 0; bytes < faults::actions::maxTextBytes && std::getline(in, line);
          ++number) {
         bytes += line.size() + 1;
-        // A mistake on the cluster line is active in this run, so it does not count as a
-        // suggestion.
+        // A bug on the cluster line is already injected in this run, so it is not listed among the
+        // bugs that the lesson suggests trying.
         cluster = line.starts_with("cluster ") || (cluster && line.find_first_of(" \t") == 0);
         if (line.starts_with("cluster ")) {
             std::istringstream(line.substr(line.find(' '))) >> entry.protocol;
@@ -66,7 +66,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
     entry.topics = read.topics;
 }
 
-/// The rest of a line, without the blanks around it.
+/// Returns the rest of the line, without leading and trailing whitespace.
 std::string restOfLine(std::istream& words)
 {
     std::string rest;
@@ -80,7 +80,8 @@ bool listsEntry(const CourseLesson& lesson, const LibraryEntry& entry)
     return lesson.folder == entry.folder && lesson.name == entry.file.stem().string();
 }
 
-/// Calls `read` for the folder, and for those that the modules of protocols have brought.
+/// Calls `read` for `folder` and for the lesson folder of each protocol module, and concatenates
+/// the results.
 auto withModules(const std::filesystem::path& folder, auto read)
 {
     auto all = read(folder);
@@ -144,7 +145,8 @@ std::vector<LibraryEntry> loadLibrary(const std::filesystem::path& folder)
         readText(in, entry);
         entries.push_back(std::move(entry));
     }
-    // The places of a path and of a lesson; what is not listed comes last.
+    // Returns the sort key of an entry: the positions of its learning path and of its lesson in
+    // `order`. Unlisted paths and lessons come last.
     const auto placeOf = [&order](const LibraryEntry& entry) {
         const auto path = std::ranges::find(order, entry.folder, &CourseLesson::pathId);
         const auto lesson = std::ranges::find_if(order, [&entry](const CourseLesson& each) {

@@ -11,8 +11,8 @@
 namespace lightcone::session {
 namespace {
 
-/// How many events are searched for what decides a question, because a recording may be of any
-/// length.
+/// The maximum number of events that are searched for the event that decides a question. A limit is
+/// needed because a recording can have any length.
 constexpr std::uint64_t maxEventsPerText = 50'000;
 
 bool isFileThere(const std::filesystem::path& path)
@@ -21,7 +21,7 @@ bool isFileThere(const std::filesystem::path& path)
     return std::filesystem::is_regular_file(path, ignored);
 }
 
-/// Asks the queries of a lesson's texts, after the run.
+/// Evaluates the queries of a lesson's texts on a finished recording.
 class RecordedQueries
 {
 public:
@@ -31,7 +31,8 @@ public:
     {
     }
 
-    /// `after`: the text before it.
+    /// Returns the nodes, links and messages that the text at the event `text` is about. `after` is
+    /// the event of the previous text.
     [[nodiscard]] scenario::pacing::Focus
     focusOf(const std::vector<scenario::parser::FocusTarget>& subjects, EventId after,
             EventId text) const
@@ -104,7 +105,7 @@ private:
         return query ? std::optional(std::move(*query)) : std::nullopt;
     }
 
-    /// A name, a query about nodes, or a role.
+    /// Returns the nodes that `who` selects by name, by query or by role.
     [[nodiscard]] std::vector<NodeId> nodesOf(const scenario::parser::NodeReference& who,
                                               const trace::ClusterState& state) const
     {
@@ -134,7 +135,7 @@ private:
     std::shared_ptr<const trace::StateSource> m_states;
 };
 
-/// The first event after another that says these words; none if there is none.
+/// Returns the first Say or Ask event after `after` whose text is `words`, or an unset id.
 EventId eventSaying(const trace::Trace& trace, EventId after, const std::string& words)
 {
     for (EventId id(after.value + 1); id.value <= trace.size(); ++id.value) {

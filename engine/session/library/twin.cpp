@@ -7,7 +7,7 @@
 namespace lightcone::session {
 namespace {
 
-/// None if there is none after that event.
+/// Returns the first act with this verb after the event `after`, or an unset id.
 EventId nextActWith(faults::actions::Verb verb, const trace::Trace& trace, EventId after)
 {
     for (EventId id(after.value + 1); id.value <= trace.size(); ++id.value) {

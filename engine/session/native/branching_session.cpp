@@ -52,7 +52,8 @@ void BranchingSession::threadMain()
     m_core.close();
 }
 
-/// Commands that follow a variant wait for its end.
+/// Runs the queued commands. While a lesson's variant is being simulated, the remaining commands
+/// stay in the queue.
 void BranchingSession::runCommands()
 {
     while (m_hasCommands && !m_quit && !m_core.isRunningVariant()) {
@@ -71,7 +72,8 @@ void BranchingSession::publish(std::optional<Status> instead)
     auto view = m_core.takeView(std::move(instead));
     if (view) {
         const std::lock_guard lock(m_mutex);
-        m_published.swap(view); // the old one may hold a whole run, so it ends outside the lock
+        // The old view may own a whole run, so it is destroyed after the lock is released.
+        m_published.swap(view);
         m_publishedMore.notify_all();
     }
 }
@@ -95,7 +97,8 @@ SessionViewPtr BranchingSession::published() const
 
 Snapshot BranchingSession::snapshot() const
 {
-    SessionViewPtr old; // it may hold a whole run, so it ends outside the lock
+    // The old view may own a whole run, so it is destroyed after the lock is released.
+    SessionViewPtr old;
     const std::lock_guard lock(m_mutex);
     old = std::exchange(m_seen, m_published);
     return m_seen->snapshot;
@@ -121,8 +124,9 @@ void BranchingSession::stateAt(BranchId branch, EventId event, std::function<voi
         std::move(done));
 }
 
-/// Waits for a view that includes the event: the window can read events slightly before they are
-/// published. nullptr if none comes, or if the number means an event of another trace by then.
+/// Waits for a view that includes the event, because the window can read events slightly before
+/// they are published. Returns nullptr after a timeout, or if the branch no longer has the trace of
+/// `seen`, so that the event number would mean another event.
 SourceViewPtr BranchingSession::waitForView(BranchId branch, EventId event,
                                             const SourceViewPtr& seen)
 {
@@ -211,7 +215,8 @@ Result<void> BranchingSession::act(std::string_view line, EventId at)
 Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines, EventId at,
                                            const std::string& branchName)
 {
-    // Only a simulation begins a branch with an act. Other sources execute and record the name.
+    // Only in a simulation can an act start a new branch, which then gets the act's name. Other
+    // sources execute and record that name, so it must be the normalized line.
     const bool namesBranch = !branchName.empty() && published()->snapshot.branch().abilities.repeat;
     std::vector<UserAct> group;
     for (const auto& line : lines) {
@@ -222,7 +227,8 @@ Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines
         group.push_back({line, namesBranch ? branchName : std::move(*name)});
     }
     std::unique_lock lock(m_mutex);
-    // While a run plays, its end is the one that the user saw last.
+    // A playing run keeps growing. So the act counts as being at the end if it is at the last event
+    // that the user has seen.
     const bool atEnd = m_seen && m_seen->snapshot.current == m_published->snapshot.current
         && at >= m_seen->current()->last;
     lock.unlock();
@@ -347,7 +353,8 @@ Result<void> BranchingSession::save(const std::string& path, const Progress& pro
         : now->current()->save(path, progress);
 }
 
-/// A paused source records without publishing, so its view is renewed first.
+/// Saves a live branch to a file. A paused source keeps recording without publishing, so the
+/// branch's view is refreshed first.
 Result<void> BranchingSession::saveLive(BranchId branch, const std::string& path,
                                         const Progress& progress)
 {

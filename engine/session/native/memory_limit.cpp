@@ -43,12 +43,12 @@ std::optional<std::uint64_t> residentMemoryLeft(const std::filesystem::path& roo
         if (const auto upperLimit = numberAfter(group / "memory.limit_in_bytes")) {
             const auto used = numberAfter(figures, "total_rss ");
             limit(upperLimit, used);
-            // Version 1 also tells the limits of the groups that a container does not see.
+            // cgroup v1 also reports the limits of parent groups that a container cannot see.
             limit(numberAfter(figures, "hierarchical_memory_limit "), used);
         } else {
             const auto used = numberAfter(figures, "anon ");
             limit(numberAfter(group / "memory.max"), used);
-            limit(numberAfter(group / "memory.high"), used); // above it, the process stalls
+            limit(numberAfter(group / "memory.high"), used); // the process stalls above this limit
         }
     }
     return minimum;

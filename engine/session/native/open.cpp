@@ -37,7 +37,7 @@ bool namesBranches(std::string_view text)
 
 std::optional<scenario::parser::Scenario> smallScenarioIn(const std::string& path)
 {
-    // A pipe has no size, and is left unread for the next reader.
+    // file_size() fails for a pipe, so a pipe's contents stay available for the next reader.
     std::error_code error;
     const auto size = std::filesystem::file_size(path, error);
     if (error || size > (1U << 20) || path.ends_with(".lightcone")) {

@@ -45,7 +45,7 @@ Instant Playback::limit() const
         return m_until.value_or(Instant::max());
     }
     const std::chrono::duration<double, std::nano> real = Clock::now() - m_since;
-    constexpr double maximum = 1e18; // thirty years: far below an overflow
+    constexpr double maximum = 1e18; // about 30 years in ns, far below an overflow
     const auto reached = m_begin
         + Duration(static_cast<std::int64_t>(std::clamp(real.count() * factor(), 0.0, maximum)));
     return isAtLessonPace() ? std::min(reached, std::max(m_next, m_begin)) : reached;
@@ -56,7 +56,8 @@ void Playback::adjustSpeed(const trace::TracePtr& trace, EventId last, Instant n
     if (next == m_next) {
         return;
     }
-    // Sleeping ends late. Without carrying that over, each of many short gaps would take a frame.
+    // A sleep usually ends late, and the excess is credited to the next gap between events.
+    // Otherwise each of many short gaps would take a whole frame.
     const auto maxCarried = std::chrono::milliseconds(20) + m_minSleep;
     rebaseClock(now, m_factor, maxCarried);
     m_next = next;
@@ -77,7 +78,8 @@ void Playback::fallBehind(Instant now)
     rebaseClock(now, paced() ? factor() : 1, m_minSleep);
 }
 
-/// Measures from `now` on. Real time that is still owed stays due, up to `most`.
+/// Restarts the playback clock at the virtual time `now`. If playback lags behind the wall clock,
+/// up to `maximum` of that lag is carried over.
 void Playback::rebaseClock(Instant now, double pastFactor, Duration maximum)
 {
     const auto present = Clock::now();

@@ -15,7 +15,8 @@ bool isRoleOrQuery(const faults::actions::NodeReference& who, const trace::RunIn
     return who.query || (!about.names().find(word) && findRegion(about.regions, word) == nullptr);
 }
 
-/// The verb decides which nodes are eligible: `restart follower` selects a crashed node.
+/// Returns the node that the act would hit. The verb determines which nodes are eligible. For
+/// example, `restart follower` selects a crashed node.
 Result<NodeId> targetOfNodeAction(const faults::actions::Act& act,
                                   const scenario::parser::BindingContext& context)
 {

@@ -84,7 +84,8 @@ faults::actions::Act NodeMapping::apply(const PastAct& past, faults::actions::Ac
         const auto original = who->source.text;
         if (!past.isRepair) {
             followRole(original, past, run);
-            // Even a momentary act must not swap a node that it has already named.
+            // Keep this node's mapping until the fault ends. A momentary act keeps it too, so that
+            // the act's next reference cannot remap a node that the act has already named.
             auto& end = m_faultEnds[original];
             end = std::max({end, past.lastsUntil, past.event});
         }
@@ -99,7 +100,8 @@ std::string NodeMapping::counterpartOf(const std::string& original) const
     return found != m_counterparts.end() ? found->second : original;
 }
 
-/// Swaps two counterparts, if that gives the node its original role and neither has a fault.
+/// Remaps the node `original` to a node that now has the role that `original` had in the original
+/// run. The two mappings are swapped only if neither node has an active fault.
 void NodeMapping::followRole(const std::string& original, const PastAct& past,
                              const ScenarioRunner& run)
 {

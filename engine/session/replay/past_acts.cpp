@@ -52,7 +52,7 @@ EventId messageHitBy(const sim::Action& action)
         action);
 }
 
-/// Reads what depends on the state of the run just before the act.
+/// Fills in the fields of `past` that depend on the state of the run just before the act.
 void readActTargets(PastAct& past, const ScenarioRunner& run, const trace::Trace& trace)
 {
     const scenario::parser::BindingContext context{&run.plan(), &run.cluster(), &run.simulation()};
@@ -60,7 +60,7 @@ void readActTargets(PastAct& past, const ScenarioRunner& run, const trace::Trace
     past.roles = changingRoles(run);
     if (faults::actions::roleOf(faults::actions::verbOf(past.written))
         == faults::actions::VerbRole::Traffic) {
-        return; // binding a load is slow
+        return; // skips actionOf(), which is slow for a load
     }
     const auto action = scenario::parser::actionOf(past.written, context);
     if (!action) {
@@ -92,7 +92,8 @@ void readActFaults(PastAct& past, const analysis::requests::FaultList& list,
     if (past.isRepair) {
         return;
     }
-    // A saved or replaced disk and a started spare stay with their node.
+    // Some acts change a node permanently, such as saving or replacing its disk, or starting a
+    // spare node. Unless they are repaired, they last forever.
     const bool changesNode = std::holds_alternative<faults::actions::SetDisk>(past.written)
         || std::holds_alternative<faults::actions::NodeAction>(past.written);
     if (occurrence != nullptr && occurrence->repair) {

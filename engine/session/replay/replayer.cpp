@@ -65,7 +65,8 @@ private:
         return m_options.seeds == SeedPolicy::ReseedAtFirstAct && m_options.seed != 0;
     }
 
-    /// Runs up to an instant, and within that instant up to the position.
+    /// Advances the replay to the time `at`. If `position` is set, also executes the steps at that
+    /// time up to this position.
     Result<void> approach(Instant at, std::optional<std::uint64_t> position)
     {
         constexpr std::uint64_t stepsBetweenReports = 1024;
@@ -110,7 +111,8 @@ private:
         }
     }
 
-    /// The error says why the act no longer applies; then nothing has changed.
+    /// Repeats the act in the replay. If the act no longer applies, returns the reason as an error
+    /// and changes nothing.
     Result<void> perform(const PastAct& past)
     {
         auto act =
@@ -140,8 +142,9 @@ private:
         return line ? m_replay.intervene(std::move(*line)) : line.error();
     }
 
-    /// Other faults may overlap this fault in the replay than in the original run, so the recorded
-    /// repair could end too much or the wrong fault.
+    /// Returns an act that ends only this fault in the replay. The recorded repair could end the
+    /// wrong fault or too many faults, because faults may overlap differently than in the original
+    /// run.
     [[nodiscard]] Result<faults::actions::Act> endingOf(const EndedFault& ended) const
     {
         const auto found = m_faults.find(ended.start);
@@ -154,7 +157,7 @@ private:
         return std::move(*ending);
     }
 
-    /// Returns the act with the nodes, the message, the rule or the seed of the replay.
+    /// Translates a recorded act for the replay, by adapting its nodes, message, rule or seed.
     Result<faults::actions::Act> counterpartOf(const PastAct& past)
     {
         auto act = past.pinned;
@@ -198,9 +201,11 @@ private:
     const Progress& m_progress;
     NodeMapping m_nodes;
     std::uint64_t m_steps = 0;
-    std::map<EventId, ReplayedFault> m_faults; ///< by their starts in the original run
+    /// The injected faults, keyed by their start events in the original run.
+    std::map<EventId, ReplayedFault> m_faults;
     std::set<EventId> m_absent; ///< the acts that were omitted or skipped
-    std::vector<std::uint32_t> m_absentRules; ///< their ids in the original run, in order
+    /// The sorted ids, in the original run, of the message rules that the replay has not added.
+    std::vector<std::uint32_t> m_absentRules;
 };
 
 } // namespace

@@ -36,8 +36,8 @@ private:
     std::uint64_t m_maxEvents;
 };
 
-/// Returns the acts of the fault that the act belongs to, in order, or else only the act. Acts up
-/// to the event `fixed` cannot be omitted.
+/// Returns, in order, all acts of the fault that `act` belongs to, or only `act` if it belongs to
+/// no fault. Leaves out the other acts up to the event `fixed`, because they cannot be omitted.
 std::vector<EventId> actsOfWholeFault(const RunPrefix& run, EventId act, EventId fixed)
 {
     const auto list = analysis::requests::RequestModel(run.trace(), run.last()).faults();

@@ -15,7 +15,7 @@ namespace lightcone::session {
 
 namespace {
 
-/// Which disks have a write of a history.
+/// Checks whether a disk contains a given write of a history.
 class WriteFinder
 {
 public:
@@ -30,7 +30,8 @@ public:
         }
     }
 
-    /// A disk also has a write if its value is that of one which may have come later.
+    /// Returns true if the disk has the write's value, or the value of another write to the same
+    /// key that may have taken effect later.
     bool has(const node::Disk& disk, const analysis::history::Operation& write)
     {
         const auto& values = valuesOn(disk);
@@ -63,7 +64,9 @@ private:
     std::map<const node::Disk*, Values> m_values;
 };
 
-/// A copy from before the acknowledgement does not count: to its node, the write may have failed.
+/// Returns true if replacing or restoring a disk removed the last copy of the write. A backup from
+/// before the acknowledgement does not count as a copy, because the restored node may consider the
+/// write failed.
 bool wentWithADisk(const analysis::history::Operation& write, const sim::DiskBackups& backups,
                    WriteFinder& finder)
 {
@@ -106,8 +109,8 @@ bool isAmongDiscarded(const analysis::history::Operation& write, const sim::Simu
     return false;
 }
 
-/// A history does not trust the answers of a store with siblings. But those of writes have no
-/// doubt.
+/// Marks the writes whose response says "done" as succeeded. A history treats the responses of a
+/// store with siblings as unknown, but the acknowledgement of a write is unambiguous.
 analysis::history::History withAcknowledgedSiblings(analysis::history::History history,
                                                     const trace::Trace& trace)
 {
@@ -125,7 +128,8 @@ analysis::history::History withAcknowledgedSiblings(analysis::history::History h
     return history;
 }
 
-/// A history lacks the requests of a protocol's own, such as putOver. They may replace any value.
+/// Returns the keys of protocol-specific requests, such as putOver. A history omits these requests,
+/// although they may overwrite any value.
 std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& trace, EventId last)
 {
     std::set<analysis::history::SmallText> keys;

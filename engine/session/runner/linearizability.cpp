@@ -59,7 +59,8 @@ LinearizabilityResult checkOperationHistory(const analysis::history::History& hi
     }
     found.linearization = linearizationPointsOf(history, *result);
     found.verdict = analysis::checkers::verdictOf(history, *result);
-    // Any order explains answers that the history does not understand.
+    // An operation whose response the history cannot interpret fits any order, so a passed check
+    // would prove nothing.
     const auto isOther = [](const auto& each) { return std::string_view(each.error) == ":other"; };
     if (result->status == analysis::checkers::VerdictStatus::Holds
         && std::ranges::any_of(history.operations(), isOther)) {

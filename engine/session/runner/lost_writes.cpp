@@ -6,7 +6,8 @@
 namespace lightcone::session {
 namespace {
 
-/// " x, y", or " a, b, c, d, e, … (12)".
+/// Formats the keys as " x, y". A long list is cut off and shows its length: " a, b, c, d, e, …
+/// (12)".
 std::string someKeysOf(const std::vector<std::string>& keys)
 {
     constexpr std::size_t maximum = 5;

@@ -21,7 +21,8 @@ namespace {
 
 constexpr std::uint64_t betweenReports = 8192;
 
-/// The flight recording of a system that is only polled has no inputs.
+/// Returns true if the file starts like an ordinary trace file. The flight recording of a polled
+/// system has that format, because it contains no node inputs.
 bool isPlainRecording(const std::string& path)
 {
     std::string mark(trace::formats::fileMagic.size(), '\0');
@@ -30,7 +31,8 @@ bool isPlainRecording(const std::string& path)
     return mark == trace::formats::fileMagic;
 }
 
-/// Stage lines are no events, so a lesson can change them without a new recording.
+/// Gives the recording the lesson's text if their cluster lines and statements are equal. Stage
+/// lines create no events, so a lesson can change them without a new recording.
 void takeStageLines(Recording& recording, const scenario::parser::Scenario& lesson)
 {
     auto about = recording.trace->about();

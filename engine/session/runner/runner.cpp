@@ -20,7 +20,8 @@ namespace {
 
 thread_local LineObserver lineFollower = nullptr;
 
-/// The line that waits or is due; after the end, the last one.
+/// Returns the line number of the statement that is waiting or due. After the end of the scenario,
+/// returns the line number of the last statement.
 std::size_t runningLineOf(const scenario::parser::Plan& plan,
                           const std::vector<scenario::interpreter::LineState>& states)
 {
@@ -47,7 +48,8 @@ void tellLine(const scenario::parser::Plan& plan,
     }
 }
 
-/// Building the world is the work of the cluster line.
+/// Reports the cluster line to the line observer, and returns the plan. An abort while the
+/// simulation is being constructed is then attributed to the cluster line.
 scenario::parser::PlanPtr atClusterLine(scenario::parser::PlanPtr plan)
 {
     tellLine(*plan, {});
@@ -149,9 +151,9 @@ bool ScenarioRunner::isBooting() const
 
 ScenarioRunner::NextStep ScenarioRunner::next(const RunOutput& output) const
 {
-    // At the same instant the first candidate wins. Interventions come first, because they were
-    // made before anything else happened at their event. Deadlines come last, after all events of
-    // that instant.
+    // Among candidates with the same time, the first one that is offered wins. Interventions come
+    // first, because the user made them before anything else happened after their event. Deadlines
+    // come last, after all events of that instant.
     NextStep best;
     const auto offer = [&](NextStep::Kind what, Instant at, std::size_t which = 0) {
         at = std::max(at, now());
@@ -230,7 +232,8 @@ bool ScenarioRunner::advance(const RunOutput& output)
     return true;
 }
 
-/// Called after new events: runs the checks and queries, then the lines that they allow.
+/// Checks the invariants and evaluates the queries after new events. Then completes the lines that
+/// were waiting for these events.
 void ScenarioRunner::onNewEvents(const RunOutput& output)
 {
     // If a line makes no step or fails, the observation is still that of the previous step.
@@ -275,7 +278,8 @@ const analysis::query::ClusterView& ScenarioRunner::cluster() const
 void ScenarioRunner::performLine(const RunOutput& output)
 {
     const auto& line = *m_interpreter.dueLine(now());
-    // An act that needs a running node comes after the first steps of all.
+    // While the nodes are booting, postpone a `let` or a currently impossible act until all nodes
+    // have taken their first step.
     if (!m_awaitsBoots && isBooting()
         && (statementOf<scenario::parser::Let>(line) != nullptr
             || (statementOf<scenario::parser::Act>(line) != nullptr && whyNot(line)))) {
@@ -318,7 +322,7 @@ Result<void> ScenarioRunner::intervene(scenario::parser::PlannedLine line, const
     const auto at = last();
     const auto base = at ? (*output.history)[at].at : Instant{};
     const auto later = now() - base;
-    line.line.position.line = 0; // it is not in the scenario's text
+    line.line.position.line = 0; // a manual act is not in the scenario's text
     SimulationPort port(*this, output);
     if (auto done = m_interpreter.performAct(line, port); !done) {
         return done;

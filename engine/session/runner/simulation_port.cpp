@@ -13,7 +13,8 @@
 namespace lightcone::session {
 namespace {
 
-/// What the disk holds of a node that this action crashes, if that disk forgets.
+/// Returns the encoded disk of the node that the action crashes, if that disk can lose acknowledged
+/// writes. Otherwise returns nullopt.
 std::optional<Bytes> forgettable(const sim::Simulation& world, const sim::Action& action)
 {
     const auto* crash = std::get_if<sim::Crash>(&action);
@@ -28,7 +29,8 @@ std::optional<Bytes> forgettable(const sim::Simulation& world, const sim::Action
 
 } // namespace
 
-/// A step, or what an act did.
+/// Returns the event that changed the state since the last evaluation: a node's step, or else the
+/// first effect of an act.
 EventId ScenarioRunner::SimulationPort::newestChange() const
 {
     if (m_runner.m_observed > m_runner.m_lastEvaluated) {
@@ -122,7 +124,8 @@ Result<void> ScenarioRunner::SimulationPort::perform(const scenario::parser::Pla
                            world.nameOf(std::get<sim::Crash>(*action).node)));
     }
     if (const auto* replace = std::get_if<sim::ReplaceDisk>(&*action)) {
-        // For this, 'lightcone-node replace' asks the operator first.
+        // Warn if the replacement loses data. On real nodes, 'lightcone-node replace' asks the
+        // operator for confirmation in this case.
         const auto [kind, text] =
             node::rescueOf(world.protocol()).replacement(*world.setup(), replace->node);
         if (kind == node::Replacement::Kind::Loses) {

@@ -23,7 +23,8 @@ public:
 
     void step(const ScenarioRunner& run, EventId first, EventId last)
     {
-        // An act is shown before its consequences; they appear with the next event.
+        // The state at an Act event does not include the act's effects. They appear at the next
+        // event.
         const bool act = (*m_trace)[first].kind == Kind::Act;
         const auto shown = act && first < last ? EventId(first.value + 1) : first;
         collect(first, last);
@@ -67,7 +68,8 @@ private:
         }
     }
 
-    /// Messages that the step itself sent can be reported only after their Send.
+    /// Reports the messages in flight. A message that this step sent is reported at the step's last
+    /// event, because it must not appear before its Send event.
     void tellFlights(const std::vector<trace::InFlightMessage>& flights, EventId shown,
                      EventId last)
     {
@@ -89,8 +91,8 @@ private:
         m_network = false;
         for (auto number = first.value; number <= last.value; ++number) {
             const auto& event = (*m_trace)[EventId(number)];
-            // An act can have effects without events of their own: a delayed message, the timers of
-            // a changed clock.
+            // An act can change the network without a further event. For example, it can delay a
+            // message, or move timers by changing a clock.
             m_network = m_network || event.kind == Kind::Cut || event.kind == Kind::Heal
                 || event.kind == Kind::Rule || event.kind == Kind::Link || event.kind == Kind::Act;
             if (event.node
@@ -107,7 +109,7 @@ private:
     Bytes m_bytes;
 };
 
-/// Asks the nodes of a run for their fields.
+/// Reads the state fields of a run's nodes.
 class RunFields final : public trace::MemberFields
 {
 public:
@@ -116,7 +118,8 @@ public:
     {
     }
 
-    /// `run` must continue the run of the previous call, or a copy of that run.
+    /// Updates the fields to the state of `run`, which must continue the run of the previous call
+    /// or a copy of that run.
     void follow(const ScenarioRunner& run)
     {
         const auto sights = run.simulation().sights();
@@ -223,7 +226,8 @@ void SimulationStates::replayChanges(EventId first, EventId last,
         }
         teller.step(*run, next, std::min(run->last(), last));
     }
-    // The trace does not contain the arrival of messages that are still under way.
+    // The trace has no arrival events for messages that are still in flight, so record their due
+    // times here.
     for (const auto& flight : run->simulation().networkState().flights) {
         if (flight.message <= last) {
             recorder.recordFlight(last, flight.message, flight.due, flight.held);

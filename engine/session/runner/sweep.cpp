@@ -15,7 +15,7 @@
 namespace lightcone::session {
 namespace {
 
-/// A moment of the undisturbed run at which a node could crash.
+/// A point in the fault-free run at which a node could crash.
 struct CrashPoint
 {
     EventId after{};
@@ -23,7 +23,7 @@ struct CrashPoint
     NodeId victim{};
 };
 
-/// Measures a run while it runs.
+/// Measures for how long each column's query holds during a run.
 class SweepMeter
 {
 public:
@@ -43,7 +43,7 @@ public:
         m_since = run.now();
     }
 
-    /// Whether a column's question holds now.
+    /// Returns true if the column's query holds now. Stores the first evaluation error.
     bool holds(const SweepColumn& column, const ScenarioRunner& run)
     {
         const auto answer = column.query.evaluateOn(run.cluster());
@@ -54,7 +54,7 @@ public:
         return answer && *answer;
     }
 
-    /// Why a column cannot be filled in.
+    /// Returns the first error that occurred while a column's query was evaluated.
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
     [[nodiscard]] const std::vector<Duration>& lasted() const { return m_lasted; }
 
@@ -66,7 +66,7 @@ private:
     std::optional<Error> m_problem;
 };
 
-/// Adds the numbers of a trace to a row.
+/// Adds the request outcomes and the counts of messages and forced writes to the row.
 void count(const trace::Trace& trace, SweepRow& row)
 {
     const describe::NodeNames names = trace.about().names();
@@ -152,7 +152,9 @@ private:
     {
         SweepMeter gauge(*m_request);
         std::optional<std::size_t> firstAsked;
-        std::optional<CrashPoint> early; // a request that came before the nodes had started
+        // The crash point of a request that arrived while the nodes were booting. It is added once
+        // they have booted.
+        std::optional<CrashPoint> early;
         while (!simulation.run().isOver()) {
             const auto before = simulation.run().last();
             if (!simulation.advance()) {
@@ -194,7 +196,7 @@ private:
         return row;
     }
 
-    /// Adds the present moment, if the node can crash now.
+    /// Adds a crash point at the run's current position, if the node can crash now.
     static void add(std::vector<CrashPoint>& moments, const ScenarioRunner& run, EventId event,
                     NodeId victim)
     {
@@ -203,8 +205,8 @@ private:
         }
     }
 
-    /// The first event after `before` that gives a new crash point: a step of the node or a sync of
-    /// its disk. At the beginning, the first request also counts.
+    /// Returns the first event after `before` that creates a new crash point: a step of the node or
+    /// a sync of its disk. If `requests` is true, a client request also counts.
     static std::optional<EventId> eventOf(const trace::Trace& trace, EventId before, NodeId node,
                                           bool requests)
     {

@@ -82,7 +82,7 @@ TracedSimulation::TracedSimulation(const SimulationView& from, std::unique_ptr<S
     : m_trace(from.trace->fork(at->last(), std::move(origin)))
     , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
     , m_keyframes(from.keyframes->fork(at->last()))
-    , m_run(std::make_unique<ScenarioRunner>(*at)) // without its caches for the other trace
+    , m_run(std::make_unique<ScenarioRunner>(*at)) // a copy drops the other trace's caches
     , m_inherited(from.inherited)
 {
     auto done = *m_run->interventions();
@@ -103,7 +103,8 @@ SimulationView TracedSimulation::view() const
             m_inherited};
 }
 
-/// The world does not know what the clients of an inherited past were told, so those losses stay.
+/// Updates the trace's list of lost writes. The losses in an inherited prefix are kept, because the
+/// simulation does not know which writes were acknowledged during that prefix.
 void TracedSimulation::recordLosses() const
 {
     auto losses = m_trace->losses().upTo(m_inherited);
@@ -121,7 +122,8 @@ bool TracedSimulation::advance()
     const auto before = m_run->last();
     const bool moved = m_run->advance(output());
     recordLanes(before);
-    // A keyframe at the event where the script was left must still have the script.
+    // Add a keyframe only directly after a new event. The user may leave the script later at the
+    // same event, and that event's keyframe must still contain the script.
     if (m_run->last() > before && m_run->last() >= m_nextKeyframeAt
         && m_keyframes->isDue(m_run->last())) {
         addKeyframe();
@@ -129,9 +131,10 @@ bool TracedSimulation::advance()
     return moved;
 }
 
-/// A copy of the run grows with the nodes' states, the scenario's lines and the queued requests.
-/// Larger copies lie further apart, so that their cost for each event does not grow. The distance
-/// stays a small part of the run, because a search for a state repeats it.
+/// Stores a copy of the run and schedules the next keyframe. A copy grows with the nodes' states,
+/// the scenario's lines and the queued requests. Larger copies are spaced further apart, so that
+/// the cost per event stays constant. The spacing is limited to a fraction of the run, because
+/// finding a state replays the events since the previous keyframe.
 void TracedSimulation::addKeyframe()
 {
     constexpr std::uint64_t bytesForAnEvent = 64;
@@ -154,7 +157,8 @@ Result<void> TracedSimulation::intervene(scenario::parser::PlannedLine line)
     return done;
 }
 
-/// Records how the nodes' lanes look after the newest events.
+/// Records the changes of life state, role and epoch in the events after `before`. The timeline
+/// draws the nodes' lanes from these records.
 void TracedSimulation::recordLanes(EventId before)
 {
     using trace::Kind;
@@ -205,12 +209,12 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
     auto script = plan.scenario;
     for (auto i = view.scriptEnd ? view.scriptEnd->line : plan.lines.size(); i < plan.lines.size();
          ++i) {
-        // Marked as an intervention, the line is left out of the text.
+        // Mark the skipped line as an intervention, so that it is omitted from the text.
         auto& left = script.lines.emplace_back(plan.lines[i].line);
         left.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event};
     }
-    // Leaving the script also leaves out the ends and repetitions of faults that were still to
-    // come.
+    // Leaving the script also cancels the pending ends (`for`) and repetitions (`every`) of faults.
+    // Rewrite those lines to contain only what has happened.
     const auto hasLaterSteps = [](const auto& each) {
         return each.line.length || each.line.repetition;
     };

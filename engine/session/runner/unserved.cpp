@@ -64,8 +64,8 @@ public:
     }
 
 private:
-    /// The newest Act up to that event. The immediate effects of an act follow it directly in the
-    /// trace.
+    /// Returns the last Act event at or before `event`. The immediate effects of an act follow the
+    /// act directly in the trace.
     [[nodiscard]] EventId actBefore(EventId event) const
     {
         while (event && (*m_trace)[event].kind != Kind::Act) {
@@ -146,7 +146,8 @@ private:
 
     void count(EventId act, UnservedRequest unserved, EventId event, std::string why)
     {
-        // Replies differ in their values, so failures are alike by their word.
+        // Group failed requests by the name of the failure, because the full replies differ in
+        // their values.
         const auto& likeness = unserved.failure.empty() ? why : unserved.failure;
         const auto [known, isNew] = m_groups.try_emplace(
             {act, unserved.outcome, unserved.responder, likeness}, m_found.size());

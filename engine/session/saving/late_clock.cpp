@@ -12,7 +12,8 @@ namespace lightcone::session {
 
 namespace {
 
-/// How far each clock is behind the fastest one. Empty if an operator has set a clock.
+/// Returns how far each node's clock is behind the fastest clock. The result is empty if an
+/// operator has set a clock.
 std::map<NodeId, Duration> clockLags(const trace::Trace& trace, const trace::StateSource& states)
 {
     constexpr Duration maximum = std::chrono::years(20);
@@ -46,7 +47,8 @@ std::string correctLateClocks(Recording& file)
         return {};
     }
     auto lags = clockLags(trace, *file.states);
-    // Between its boot and its first message, a node's times are those of its own clock.
+    // From its boot until it receives its first message, a node's events carry the times of its own
+    // clock. Find the first event whose time needs no correction.
     std::set<NodeId> booted;
     EventId right(1);
     for (; right.value < trace.size(); ++right.value) {
@@ -71,7 +73,8 @@ std::string correctLateClocks(Recording& file)
         trace, EventId(1), EventId(trace.size()), [&](EventId id, const trace::Event& event) {
             newest = std::max(newest,
                               id < right ? std::min(event.at + lags[event.node], limit) : event.at);
-            // Nobody reads the trace yet. The file's states count their times from these events.
+            // Changing the event is safe, because nobody reads the trace yet. The file's states
+            // derive their times from these events.
             const_cast<trace::Event&>(event).at = Instant(newest - zero);
         });
     file.savedHash.reset();

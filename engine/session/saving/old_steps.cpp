@@ -15,7 +15,8 @@ namespace {
 
 using scenario::parser::PlanPtr;
 
-/// Returns the plan itself if its cluster line has the setting already, or contradicts it.
+/// Returns the plan with `key=value` added to its cluster line. Returns the plan unchanged if the
+/// cluster line already sets the key or conflicts with the setting.
 PlanPtr withOldSetting(const PlanPtr& plan, std::string_view key, std::string_view value)
 {
     if (plan->protocol == nullptr
@@ -43,7 +44,7 @@ bool canFaultsOverlap(const scenario::parser::Plan& plan)
     {
         bool hasLength = false;
         std::size_t count = 0;
-        std::set<std::string> members{}; ///< those that a crash or a pause names
+        std::set<std::string> members{}; ///< the nodes named by a crash or a pause
     };
     std::map<Verb, FaultsOfKind> byRepair;
     for (const auto& line : plan.scenario.lines) {
@@ -72,8 +73,8 @@ PlanPtr withOldRepairs(const PlanPtr& plan)
     return canFaultsOverlap(*plan) ? withOldSetting(plan, sim::oldRepairsSetting, "true") : plan;
 }
 
-/// Simulates a saved session until the old repairs change it. Fingerprints cannot decide this,
-/// because they cover only parts of a long run.
+/// Returns true if the repair behaviour of earlier releases affects a saved session. This needs a
+/// simulation, because the saved fingerprints cover only parts of a long run.
 bool usesOldRepairs(const PlanPtr& plan)
 {
     const auto steps = readMetadata(plan->scenario.text).steps;

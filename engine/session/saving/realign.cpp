@@ -15,12 +15,12 @@ namespace {
 
 constexpr EventId longestRealigned(5 * lastMarkedEvent.value);
 
-/// How far a plan repeats the saved run.
+/// Describes how far the run of a plan matches the saved run.
 struct ReplayMatch
 {
     scenario::parser::PlanPtr plan;
-    EventId same{}; ///< the last event whose fingerprint is the saved one
-    std::string difference{}; ///< the beginning of a sentence; empty if there is none
+    EventId same{}; ///< the last event whose fingerprint matches the saved fingerprint
+    std::string difference{}; ///< the first part of a message about the mismatch; empty if none
 };
 
 ReplayMatch agreementOf(const scenario::parser::PlanPtr& plan, const SessionMetadata& marks)
@@ -41,8 +41,8 @@ ReplayMatch agreementOf(const scenario::parser::PlanPtr& plan, const SessionMeta
     return {plan, same};
 }
 
-/// With the steps of the session's release. If it names none, with those of the newest release that
-/// repeats most of it.
+/// Compares the saved run with the plan, under the behaviour of the release that saved the session.
+/// If the session names no release, uses the newest release that matches the longest prefix.
 ReplayMatch bestAgreement(const scenario::parser::PlanPtr& plan, const SessionMetadata& marks)
 {
     if (!marks.release.empty()) {
@@ -61,7 +61,7 @@ ReplayMatch bestAgreement(const scenario::parser::PlanPtr& plan, const SessionMe
     return best;
 }
 
-/// Runs the scenario, and gives each intervention its new place.
+/// Runs the scenario, and moves each intervention to the corresponding event of the new run.
 class Realigner
 {
 public:
@@ -72,7 +72,7 @@ public:
         m_simulation.setInterventions({});
     }
 
-    /// Returns the line at its new place, after executing it.
+    /// Executes the intervention at its new position, and returns its line with that position.
     scenario::parser::Line relocate(scenario::parser::PlannedLine planned)
     {
         auto& when = *planned.line.when;
@@ -100,7 +100,8 @@ public:
         return planned.line;
     }
 
-    /// The event that corresponds to a saved one; otherwise the one at the same time.
+    /// Returns the event of the new run that corresponds to a saved event. Without a similar event,
+    /// returns the event at the same time.
     [[nodiscard]] EventId eventLike(EventId saved) const
     {
         const auto anchor = m_marks.events.find(saved);
@@ -128,7 +129,8 @@ private:
         return last ? (*m_simulation.trace())[last].at : Instant{};
     }
 
-    /// The saved anchor, moved as far as the intervention before it has moved.
+    /// Returns the saved anchor, shifted in time by as much as the preceding intervention was
+    /// shifted.
     [[nodiscard]] EventAnchor shifted(EventAnchor anchor) const
     {
         anchor.at += std::prev(m_shifts.upper_bound(anchor.at))->second;
@@ -140,8 +142,8 @@ private:
         while (m_simulation.run().last() < event && !isTooLong() && m_simulation.advance()) { }
     }
 
-    /// The end of the step with this signature that is nearest in time; otherwise of the last step
-    /// before that time.
+    /// Returns the last event of the step that has the anchor's signature and is nearest to it in
+    /// time. Without such a step, returns the last event up to the anchor's time.
     [[nodiscard]] EventId stepLike(const EventAnchor& anchor) const
     {
         const auto requested = shifted(anchor).at;
@@ -167,7 +169,8 @@ private:
         return ahead.run().last() < longestRealigned ? best.value_or(inTime) : longestRealigned;
     }
 
-    /// Without such a message the result names none, so that the line fails and hits no other.
+    /// Returns the message in flight that corresponds to a saved message. If there is none, returns
+    /// an id that names no message, so that the line fails instead of hitting another message.
     [[nodiscard]] EventId messageInFlightLike(EventId saved) const
     {
         const auto anchor = m_marks.events.find(saved);
@@ -182,7 +185,8 @@ private:
 
     const SessionMetadata& m_marks;
     TracedSimulation m_simulation;
-    std::map<Instant, Duration> m_shifts{{Instant{}, Duration{}}}; ///< from a saved time on
+    /// Maps a time of the saved run to the shift that applies from that time on.
+    std::map<Instant, Duration> m_shifts{{Instant{}, Duration{}}};
 };
 
 } // namespace

@@ -16,7 +16,7 @@ namespace {
 constexpr std::string_view branchHead = "#: branch ";
 constexpr std::string_view branchLine = "#: | ";
 
-// Where the lines of a branch stand.
+// These words in a branch's header say where the branch's lines are stored.
 constexpr std::string_view inTheFile = "current";
 constexpr std::string_view actsBelow = "acts";
 constexpr std::string_view scenarioBelow = "scenario";
@@ -31,14 +31,16 @@ void forEachLine(std::string_view text, Visit visit)
     }
 }
 
-/// A scenario without its interventions and marks; empty if it cannot be read.
+/// Returns the scenario without its interventions and session metadata; empty if it cannot be
+/// parsed.
 std::string baseScenarioOf(const std::string& text)
 {
     const auto parsed = scenario::parser::parseScenario(text);
     return parsed ? withMetadata(textOf(*parsed, false), {}) : std::string();
 }
 
-/// Reads "2 from 1 #812 acts what if". False if the words do not fit.
+/// Parses a branch header such as "2 from 1 #812 acts what if". Returns false if the header is
+/// invalid.
 bool readBranchHead(std::string_view words, std::size_t place, SavedBranch& branch,
                     std::string& where)
 {
@@ -62,8 +64,8 @@ bool endsWithStop(const std::vector<scenario::parser::PlannedLine>& acts)
         && scenario::interpreter::statementOf<scenario::parser::Stop>(acts.back()) != nullptr;
 }
 
-/// Returns the relative's run just before the first act in which the branch differs from it, and no
-/// later than `end`. Returns nullptr if the two share no past.
+/// Returns the run of the branch `relative` just before the first act in which the two branches
+/// differ, and no later than `end`. Returns nullptr if the branches have no common prefix.
 std::unique_ptr<ScenarioRunner> commonPast(const SimulationView& relative,
                                            const scenario::parser::Plan& plan, EventId end,
                                            const std::vector<scenario::parser::PlannedLine>& acts)
@@ -149,7 +151,7 @@ EventId savedEndOf(const scenario::parser::Plan& plan)
     if (endsWithStop(plan.interventions)) {
         return plan.interventions.back().line.when->event;
     }
-    // The scenario of a recording may have no such line.
+    // A scenario that comes from a recording may have no `stop` line. Use its last saved step.
     const auto marks = readMetadata(plan.scenario.text);
     return marks.steps.empty() ? EventId() : marks.steps.rbegin()->first;
 }
@@ -167,7 +169,8 @@ Result<void> simulateBranch(RestoredBranch& branch, const SimulationView* relati
 {
     Result<scenario::parser::PlanPtr> plan = branch.plan;
     const auto marks = readMetadata(branch.saved.scenario);
-    // A branch of an unknown release is first tried with the steps of its relative.
+    // If the branch does not name its release, first try the behaviour of the related branch's
+    // release.
     const bool inherits =
         relative != nullptr && marks.release.empty() && !marks.fingerprints.empty();
     branch.plan =
@@ -182,7 +185,8 @@ Result<void> simulateBranch(RestoredBranch& branch, const SimulationView* relati
         branch.notice = branch.plan->notice;
         done = runToSavedEnd(branch, nullptr, progress);
     }
-    // A fork has the notes of its relative, but people may have changed them since.
+    // A fork starts with the notes of the related branch. Replace them by this branch's saved
+    // notes, because the user may have edited them after the fork.
     replaceNotes(*branch.simulation->trace(), readMetadata(branch.plan->scenario.text).annotations);
     return done;
 }
@@ -273,7 +277,7 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
                                                     const Progress& progress,
                                                     BranchesToSimulate which)
 {
-    // An error in the file's own lines comes first, because the other branches depend on them.
+    // Report an error in the file's main scenario first, because the other branches depend on it.
     auto parsed = scenario::parser::parseScenario(text, file);
     const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
     auto saved = plan ? readBranches(text, file) : plan.error();
@@ -315,7 +319,8 @@ bool isMemoryLow(EventId before, EventId now)
 {
     constexpr std::uint64_t maxEvents = 40'000'000;
     constexpr std::uint64_t between = 1 << 15;
-    const auto kept = (std::uint64_t{256} << 20) + 32 * now.value; // indexes of the views grow too
+    // The reserve grows with the run, because the views' indexes grow too.
+    const auto kept = (std::uint64_t{256} << 20) + 32 * now.value;
     return now.value >= maxEvents
         || (before.value / between != now.value / between && memoryLeft().value_or(kept) < kept);
 }

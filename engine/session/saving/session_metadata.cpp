@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view markPrefix = "#: ";
 
-/// Removes the text up to the separator, and returns it.
+/// Removes the text up to and including the separator, and returns the part before the separator.
 std::string_view takeUpTo(std::string_view& text, char separator)
 {
     const auto taken = text.substr(0, text.find(separator));

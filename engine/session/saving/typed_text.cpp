@@ -7,7 +7,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Two hexadecimal digits follow. A scenario must not contain control characters, even in comments.
+/// The escape prefix for a byte, which is followed by two hexadecimal digits. Escaping is needed
+/// because a scenario must not contain control characters, even in comments.
 constexpr std::string_view typedByteEscape = "\\x";
 
 void appendUnescaped(std::string_view line, std::string& typed)

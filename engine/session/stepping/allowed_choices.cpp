@@ -197,7 +197,8 @@ bool AllowedChoices::wasPlayed(const trace::Trace& trace, EventId id) const
         || trace[EventId(id.value - 1)].kind == Kind::Act) {
         return false;
     }
-    // Overdue events happen without time passing, and so without a stop before them.
+    // An overdue event happens without time passing, so followsStop() finds no stop before it.
+    // Deliveries, timers and syncs are therefore recognized by their kind.
     return kind == Kind::Deliver || kind == Kind::Timer || (kind == Kind::Sync && m_hasSyncs)
         || followsStop(trace, id, {stepping()});
 }

@@ -24,7 +24,7 @@ EventId originalMessageOf(const trace::Trace& trace, EventId message)
     return message;
 }
 
-/// Derives the rounds of the recent events. A message that is older belongs to no round.
+/// Groups the messages of the most recent events into rounds. Older messages belong to no round.
 analysis::rounds::RoundMessages recentRoundsOf(const trace::Trace& trace, EventId last)
 {
     constexpr std::uint64_t maxEvents = 2'000;
@@ -120,7 +120,8 @@ private:
         return {choice.isRoutine && !m_list.allowed ? Kind::Heartbeats : Kind::Messages};
     }
 
-    /// Groups of one kind keep the order of their first choices.
+    /// Groups the choices, and sorts the groups by kind. Groups of the same kind stay in the order
+    /// of their first choices.
     [[nodiscard]] GroupedChoices groupsOf(const std::vector<Choice>& choices) const
     {
         GroupedChoices groups;
@@ -205,7 +206,8 @@ private:
         return entry;
     }
 
-    /// Rounds with the same title, such as those of two candidates, also name their nodes.
+    /// Returns the title of a round. If another node's round has the same title and number, as with
+    /// two candidates, the title also names the round's node.
     [[nodiscard]] std::string titleOfRound(std::size_t index) const
     {
         const auto titleAt = [this](std::size_t each) {
@@ -243,7 +245,8 @@ private:
         }
     }
 
-    /// A group's title need not be repeated by its entries.
+    /// Removes from the entries the details that the group's title already shows. If all timers
+    /// have the same label, their name moves into the title.
     void shortenEntries(ChoiceGroup& group, std::vector<ChoiceEntry>& entries) const
     {
         const auto label = entries.front().label;
@@ -319,7 +322,9 @@ private:
         }
     }
 
-    /// Timers are listed by node, so that each keeps its position. The soonest one is proposed.
+    /// Returns the index of the entry to suggest: the first entry that is not blocked. Among
+    /// timers, the earliest timer is suggested. Timers are listed by node, so that each keeps its
+    /// position.
     [[nodiscard]] std::size_t proposedEntry(const std::string& soonestTimer) const
     {
         const auto& entries = m_list.entries;
@@ -336,7 +341,8 @@ private:
     ChoiceList m_list;
 };
 
-/// Returns the acts of the choice that the branch makes after the event, without disk syncs.
+/// Returns the lines of the choice that the branch made after `event`. The disk syncs that follow
+/// the choice are left out.
 std::vector<std::string> recordedLinesAfter(const trace::Trace& trace, EventId event,
                                             const StopRules& rules)
 {
@@ -390,7 +396,8 @@ std::vector<render::PendingMark> pendingMarksOf(const ChoiceList& list, std::siz
                          .isSelected = i == selected || entry.bundle == selected,
                          .number = entry.number});
     }
-    // Where a lane is short of space, heartbeats give way.
+    // Put faint marks, such as heartbeats, last, so that they are dropped first if a lane lacks
+    // space.
     std::ranges::stable_sort(marks, {}, &render::PendingMark::isFaint);
     return marks;
 }

@@ -111,7 +111,8 @@ std::vector<Choice> choicesIn(const trace::Trace& trace, const trace::ClusterSta
     return choices;
 }
 
-/// The picture places a message by the share of its travel time that has passed.
+/// Spaces the messages evenly along each link by rewriting their send and due times. The picture
+/// positions a message by the fraction of its travel time that has passed.
 void spreadAlongLinks(std::vector<trace::InFlightMessage>& flights, Instant now)
 {
     std::map<std::pair<NodeId, NodeId>, int> counts;

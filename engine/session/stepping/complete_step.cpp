@@ -8,8 +8,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Between two events, the pace leaves the clock at any nanosecond. An act waits for a round time
-/// before the next event, so that its line is short.
+/// Advances the clock to a round time before the next event, so that the line of the following act
+/// is short. Paced playback can leave the clock at any nanosecond between two events.
 void waitForRoundTime(TracedSimulation& simulation)
 {
     const auto& run = simulation.run();
@@ -25,7 +25,8 @@ void waitForRoundTime(TracedSimulation& simulation)
     }
 }
 
-/// The reader of a lesson decides when its lines run.
+/// Returns true if the plan has `say` or `ask` lines. In such a lesson, the reader decides when the
+/// lines run.
 bool isNarratedPlan(const scenario::parser::Plan& plan)
 {
     using scenario::interpreter::statementOf;

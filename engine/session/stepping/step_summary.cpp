@@ -59,7 +59,8 @@ std::string titleOfEvent(const trace::Trace& trace, EventId id,
     default:
         break;
     }
-    // A fault can have many events, such as one for each link of a partition.
+    // Use the act's title, because one fault can have many events. For example, a partition has an
+    // event for each link.
     const auto act = event.kind != Kind::Act && event.cause ? event.cause : id;
     const auto line = textOf(trace[act]);
     const auto choice = nameOfChoice(trace, {line}, vocabulary);
@@ -76,7 +77,8 @@ EventId latestNotableEvent(const trace::Trace& trace, EventId last)
             || event.kind == Kind::Sync || event.kind == Kind::Violation
             || event.kind == Kind::Expect || event.kind == Kind::Say || event.kind == Kind::Ask
             || (event.kind == Kind::Note && !isClient(event.node));
-        // An act with effects is told by its effects.
+        // An act is skipped unless it is the last event, because the events after it describe its
+        // effects.
         if (!isEffect && (event.kind != Kind::Act || id == last)) {
             return id;
         }
@@ -143,8 +145,8 @@ void addItems(PreviewSummary& summary, std::string_view pattern, std::vector<std
     }
 }
 
-/// Returns true if a change has a meaning in the protocol. Details, and the parts of a structure
-/// without a facet, are bookkeeping, such as the counters of retries.
+/// Returns true if a state change matters to the protocol. Fields with the Detail facet are only
+/// bookkeeping, and so are the parts of a structure without a facet, such as retry counters.
 bool isOfProtocol(const describe::Value& state, const render::ExplanationText::Line& change)
 {
     const auto name = change.head.substr(0, change.head.find('.'));
@@ -248,7 +250,7 @@ PreviewSummary summaryOf(const Preview& preview, const render::Vocabulary& vocab
     const auto& trace = *preview.trace;
     const EventId last(trace.size());
     std::vector<EventId> steps;
-    EventId notable; // names the outcome if no node takes a step
+    EventId notable; // the event that describes the outcome if no node takes a step
     trace::forEach(trace, preview.first, last, [&](EventId id, const trace::Event& event) {
         if (trace::isStep(event)) {
             steps.push_back(id);

@@ -163,7 +163,8 @@ std::vector<std::string> StepperState::unrestrictedLinesOf(StepCommand command) 
 
 std::vector<std::size_t> StepperState::missingPreviews() const
 {
-    // The list warns of each choice that would violate an invariant, so it needs their previews.
+    // The list warns about each choice that would violate an invariant, so it also needs previews
+    // of the choices that are not selected.
     constexpr std::size_t maxUnselected = 24;
     std::vector<std::size_t> indexes;
     for (auto index = std::min(list().entries.size(), maxUnselected); index > 0; --index) {
@@ -180,7 +181,7 @@ std::vector<std::size_t> StepperState::missingPreviews() const
 void StepperState::setPreview(std::size_t index, std::optional<PreviewSummary> preview)
 {
     if (preview && list().allowed) {
-        preview->violations.clear(); // they would give the puzzle's solution away
+        preview->violations.clear(); // violations would reveal the puzzle's solution
     }
     m_previews[index] = std::move(preview);
 }

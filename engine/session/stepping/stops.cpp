@@ -7,7 +7,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Returns true if such an event is part of an earlier event at the same instant.
+/// Returns true for the kinds of event that are side effects of an earlier event at the same
+/// instant.
 bool isSideEffect(const trace::Event& event)
 {
     using trace::Kind;
@@ -52,7 +53,7 @@ StopRules stopRulesOf(const Snapshot& snapshot, Stepping stepping)
 bool followsStop(const trace::Trace& trace, EventId id, const StopRules& rules)
 {
     using trace::Kind;
-    // Each line of a log is visible.
+    // In a trace that was read from a log, stepping stops at every line.
     if (id.value <= 1 || trace::capabilitiesOf(trace.about()).readsLines) {
         return true;
     }
@@ -68,7 +69,8 @@ bool followsStop(const trace::Trace& trace, EventId id, const StopRules& rules)
         || (event.cause && trace[event.cause].kind == Kind::Act && event.at == previous.at)) {
         return false;
     }
-    // Manual stepping completes all that is due at the instant of a choice.
+    // In manual stepping, one choice includes all events that are due at the same instant, so there
+    // is no stop between them.
     return event.at != previous.at || (rules.stepping == Stepping::Off && !isSideEffect(event));
 }
 

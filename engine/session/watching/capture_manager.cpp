@@ -30,7 +30,9 @@ void CaptureManager::rewind(trace::TracePtr trace)
         m_capture->trigger = std::min(m_capture->trigger, EventId(trace->size()));
     }
     setTrace(std::move(trace));
-    m_held = m_query && !m_query->usesEvents(); // a state that lasts does not begin here
+    // Assume that a state query already held, so that a lasting state does not trigger a new
+    // capture.
+    m_held = m_query && !m_query->usesEvents();
 }
 
 void CaptureManager::finishRebuild()
@@ -51,7 +53,8 @@ trace::TimeOfDay CaptureManager::timeOf(EventId event) const
         + (event ? (*m_trace)[event].at.time_since_epoch() : Duration{});
 }
 
-/// Remembers that the reason holds at the event. False if a rebuilt run only repeats that.
+/// Records that the capture reason `why` holds at the event. Returns false if the run is being
+/// rebuilt and the same reason was already recorded for that time.
 bool CaptureManager::isNew(EventId event, const std::string& why)
 {
     constexpr std::size_t maxChecked = 4096;

@@ -20,10 +20,11 @@ namespace lightcone::session {
 
 namespace {
 
-/// This file exists from a recorder's start to its orderly end.
+/// This file exists from the start of a recorder until its clean shutdown.
 constexpr const char* unfinishedName = "unfinished";
 
-/// "demo_20260301T140509250000Z". The cluster's name comes from another machine.
+/// Returns a name such as "demo_20260301T140509250000Z". The cluster's name is sanitized, because
+/// it comes from another machine.
 std::string flightFolderName(const std::string& cluster)
 {
     const auto isOther = [](char c) {
@@ -36,7 +37,7 @@ std::string flightFolderName(const std::string& cluster)
     return name + "_" + time;
 }
 
-/// Sorted; empty if the folder cannot be read.
+/// Returns the sorted names of the folder's entries; empty if the folder cannot be read.
 std::vector<std::string> namesIn(const std::filesystem::path& folder)
 {
     std::vector<std::string> names;
@@ -74,7 +75,7 @@ Result<int> lockFlightFolder(const std::filesystem::path& folder)
     return descriptor;
 }
 
-/// With its parents, where they are missing.
+/// Creates the folder and its missing parents, accessible only to the owner.
 Result<void> makeOwnFolder(const std::filesystem::path& path)
 {
     std::error_code error;
@@ -169,7 +170,8 @@ FlightRecordingFolder::FlightRecordingFolder(WatchSettings settings, const std::
 {
     if (!m_settings.folder.empty()) {
         m_path = m_settings.folder / flightFolderName(cluster);
-        std::signal(SIGXFSZ, SIG_IGN); // a limit on the size of files is then an error
+        // Exceeding the file size limit must cause a write error, and not kill the process.
+        std::signal(SIGXFSZ, SIG_IGN);
     }
 }
 

@@ -12,7 +12,7 @@ namespace lightcone::session {
 
 namespace {
 
-/// The number of its events, where one with a large state counts as several.
+/// Returns the size of a run in events. An event with a large state counts as several events.
 std::uint64_t weightOf(const PolledRun& run)
 {
     return std::max(run.last().value, run.bytes() / PolledRun::usualEventBytes);
@@ -37,7 +37,8 @@ CaptureManager::Writer captureWriterFor(const PolledRun& run, const CaptureInter
 
 } // namespace
 
-/// One file of the flight recording. It is a .lightcone file that grows, of a run of its own.
+/// One file of the flight recording. It is a growing .lightcone file that contains a self-contained
+/// run.
 class PollRecorder::PartFile
 {
 public:
@@ -118,7 +119,8 @@ void PollRecorder::addPoll(const PollSample& poll)
     }
     const auto state =
         m_captures.needsStates() ? m_run.states()->at(m_run.last()) : trace::ClusterState();
-    // Until each member has been asked, nobody knows whether there is a leader.
+    // Check the trigger only after every member has been polled. Until then it is unknown, for
+    // example, whether there is a leader.
     if (std::ranges::none_of(state.nodes, [this](const trace::NodeState& each) {
             return each.life == trace::Life::NotStarted
                 && !trace::isRemoved(*m_run.trace(), each.id, m_run.last());
@@ -168,7 +170,8 @@ bool PollRecorder::dropOldEvents(bool needed)
     m_captures.write();
     const auto last = m_run.last();
     if (!m_run.trace()->annotations().upTo(last).empty()) {
-        // The flight recording does not have what the user wrote.
+        // The flight recording does not contain the user's notes, so save them before the run is
+        // truncated.
         m_captures.writeLater("your notes", [states = m_run.states(), last](const auto& file) {
             return savePolled(*states, last, file);
         });

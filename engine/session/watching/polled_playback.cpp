@@ -10,7 +10,7 @@ struct PolledView final : SourceView
 {
     EventId recorded{}; ///< the last event, whether or not it is shown
 
-    /// A paused run has more events than it shows.
+    /// Also accepts the events that a paused run has recorded but does not show yet.
     [[nodiscard]] bool hasEvent(EventId event) const override
     {
         return event.value <= trace->size();
@@ -79,7 +79,8 @@ Duration PolledPlayback::advance(Playback& playback)
     if (!m_wasShortened) {
         return advanceOnePoll(playback) ? Duration{} : untilWoken;
     }
-    // Only a breakpoint outlasts the numbers of the events.
+    // Truncating the run has renumbered its events. A breakpoint can be restarted, but any other
+    // playback goal is no longer valid.
     if (playback.goal().query) {
         playback.start(playback.goal(), m_head, now());
         start(playback);
@@ -89,7 +90,8 @@ Duration PolledPlayback::advance(Playback& playback)
     return untilWoken;
 }
 
-/// Moves the head by one poll; false if there is none yet.
+/// Advances the last shown event by one poll. Returns false if there is no further poll yet, or if
+/// the goal's time is reached.
 bool PolledPlayback::advanceOnePoll(Playback& playback)
 {
     const auto trace = run().trace();
@@ -113,7 +115,7 @@ bool PolledPlayback::advanceOnePoll(Playback& playback)
 
 std::shared_ptr<SourceView> PolledPlayback::view(Instant ofWatch)
 {
-    flush(ofWatch); // nothing is shown that a crash of this process could lose
+    flush(ofWatch); // flush first, so that a crash of this process loses nothing that was shown
     auto view = std::make_shared<PolledView>();
     view->trace = run().trace();
     view->states = run().states();

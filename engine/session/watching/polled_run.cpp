@@ -157,7 +157,8 @@ void PolledRun::addMember(const node::Member& member)
     renewStates(m_states->m_began, m_states->m_origin);
 }
 
-/// Comes before the event is published, so that readers find its state.
+/// Stores a node's state for an event. Call this before the event is published, so that readers
+/// find the state.
 void PolledRun::storeState(EventId event, NodeId node, const describe::Value& state)
 {
     const auto life = state.exists() ? trace::Life::Up : trace::Life::Crashed;

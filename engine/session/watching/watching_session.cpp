@@ -8,8 +8,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Adds the controls of the flight recorder to the session. They reach the branch of the real
-/// nodes, which is never removed or replaced.
+/// Adds the controls of the flight recorder to the session. The controls act on the branch of the
+/// real nodes, which is never removed or replaced.
 class SessionWithRecorder final : public BranchingSession, public LiveWatch
 {
 public:
@@ -67,7 +67,7 @@ public:
         return m_live->endFaults(lines);
     }
 
-    /// Faults act on the real nodes, whichever branch is shown.
+    /// Adds the faults that are injected into the real nodes, whichever branch is shown.
     [[nodiscard]] Snapshot snapshot() const override
     {
         auto snapshot = BranchingSession::snapshot();

@@ -37,7 +37,7 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
     }
 }
 
-/// The error says why the run cannot continue.
+/// Returns the plan for a recording's scenario, or an error that says why the run cannot continue.
 Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
                                                  scenario::parser::Protocols known)
 {
@@ -59,7 +59,8 @@ Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
     return plan;
 }
 
-/// Simulates a recorded run again. The error says where it differs.
+/// Simulates a recorded run again. Returns an error with the first differing event if the
+/// simulation diverges.
 Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& recorded,
                                                          const scenario::parser::PlanPtr& plan,
                                                          const Progress& progress)
@@ -93,13 +94,14 @@ Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& rec
     }
     auto& notes = simulation->trace()->annotations();
     for (const auto& each : notes.upTo(simulation->run().last())) {
-        notes.remove(each.event, each.to); // those of the scenario may be outdated
+        notes.remove(each.event, each.to); // the scenario's notes may be outdated
     }
     notes.put(recorded.annotations().upTo(simulation->run().last()));
     return simulation;
 }
 
-/// A recording does not name its release, so each one is tried. The error is that of today's steps.
+/// Simulates a recorded run again with the behaviour of each release in turn, because a recording
+/// does not name its release. If all attempts fail, returns the error of the current release.
 Result<std::unique_ptr<TracedSimulation>> repeatRecorded(const trace::Trace& recorded,
                                                          const scenario::parser::PlanPtr& plan,
                                                          const Progress& progress)
@@ -123,13 +125,15 @@ struct RecordedView final : SourceView
     std::string whyNoPlan;
     bool lackedProtocol = false;
 
-    /// Whether the protocol's module has been built since the run was opened.
+    /// Returns true if the protocol was missing when the run was opened, and its module has been
+    /// built since.
     [[nodiscard]] bool hasLateProtocol() const
     {
         return lackedProtocol && node::findProtocol(trace->about().card.id) != nullptr;
     }
 
-    /// Without a plan every act fails later, and not by its syntax.
+    /// Without a plan, accepts any line unchanged. The act then fails later because the run cannot
+    /// continue, and not with a syntax error.
     [[nodiscard]] Result<std::string> normalizeAct(std::string_view line) const override
     {
         return plan ? SourceView::normalizeAct(line)
@@ -154,7 +158,8 @@ struct RecordedView final : SourceView
     }
 };
 
-/// Never grows. When a fork is first needed, the simulator repeats the run and takes its place.
+/// A source for a recorded run, which never grows. When a fork is first needed, the simulator
+/// repeats the run, and a simulated source replaces this source.
 class RecordedSource final : public Source
 {
 public:

@@ -1,9 +1,9 @@
 #include "engine/session/sources/simulated/simulated_source.h"
 
-/// The texts and questions of a simulated branch.
+/// Handles the lesson texts and questions of a simulated branch.
 namespace lightcone::session {
 
-/// Whether the lesson has reached a stopping point since the event `before`.
+/// Returns true if the lesson has reached a stopping point since the event `before`.
 bool SimulatedSource::reachedText(EventId before) const
 {
     const auto& newest = run().newestStop();

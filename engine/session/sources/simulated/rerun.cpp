@@ -28,7 +28,8 @@ Result<std::unique_ptr<TracedSimulation>> simulateInputs(const SimulationInputs&
     simulation->setInterventions(*inputs.interventions);
     const auto& run = simulation->run();
     for (std::uint64_t steps = 1;; ++steps) {
-        // Lines such as `run` end without an event, so the last event is not the whole position.
+        // Lines such as `run` end without an event, so the last event alone does not identify the
+        // position in the run.
         const bool isBehind = run.last() < inputs.last
             || run.interventionsDone() < inputs.interventionsDone
             || simulation->nextAt().value_or(inputs.now) < inputs.now
@@ -59,7 +60,8 @@ Result<std::unique_ptr<TracedSimulation>> simulateInputs(const SimulationInputs&
 
 Rerun SimulatedSource::rerun() const
 {
-    // Only lessons leave their script or answer questions, and their edits fork.
+    // Only a lesson can leave its script or have answers. An edit of a lesson creates a new branch,
+    // so such a run never needs to be recreated for undo.
     if (abilities() != Abilities{} || run().scriptEnd() || !m_inherited.answers->empty()) {
         return {};
     }

@@ -47,7 +47,8 @@ void restoreJoinedActs(BranchState& track, const scenario::parser::Plan& plan,
     }
 }
 
-/// Interpolates between the steps whose times the session has stored.
+/// Estimates the time of an event by interpolating between the step times that the session has
+/// saved.
 Instant estimatedTimeOf(const SessionMetadata& marks, EventId event)
 {
     const auto next = marks.steps.lower_bound(event);

@@ -12,7 +12,8 @@
 namespace lightcone::session {
 namespace {
 
-/// Such a scenario is over before its first request, so playing does not stop at its end.
+/// Returns true if all lines of the scenario are loads without a time. Such a scenario is over
+/// before its first request, so playback does not stop at its end.
 bool onlyStartsLoads(const scenario::parser::Plan& plan)
 {
     return !plan.lines.empty() && std::ranges::all_of(plan.lines, [](const auto& line) {
@@ -59,7 +60,7 @@ void SimulatedSource::start(Playback& playback)
 
 Duration SimulatedSource::advance(Playback& playback)
 {
-    constexpr int stepsAtOnce = 32; // between two looks at the clock
+    constexpr int stepsAtOnce = 32; // steps between two reads of the wall clock
     if (!playback.running()) {
         return untilWoken;
     }
@@ -99,7 +100,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
     const auto before = last();
     m_simulation->advance();
     if (last() == before) {
-        // A line without an event can only end the scenario.
+        // A line that created no event can only have ended the scenario, which is handled below.
     } else if (isMemoryLow(before, last())) {
         stop(playback, Kind::Stopped, fmt::format("out of memory after {} events", last().value));
     } else if (hasOpenQuestion()) {
@@ -141,7 +142,8 @@ void SimulatedSource::waitForPace(const Playback& playback)
 void SimulatedSource::act(const UserAct& act, Playback& playback)
 {
     if (playback.paced()) {
-        // What is due comes first, so that virtual time is the instant that the user saw.
+        // First execute the events that are due, so that the act happens at the virtual time that
+        // the user saw.
         const auto limit = playback.limit();
         const auto end = std::chrono::steady_clock::now() + sliceTime;
         while (playback.running() && std::chrono::steady_clock::now() < end
@@ -182,7 +184,9 @@ Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name
                              .acts = there->interventionsDone(),
                              .finder = m_inherited.finder};
     for (const auto& [line, choice] : *m_inherited.answers) {
-        if (there->lines()[line].at) { // otherwise it is asked again
+        // Keep an answer only if its question was asked before the fork. Later questions are asked
+        // again.
+        if (there->lines()[line].at) {
             inherited.answers->emplace(line, choice);
         }
     }
@@ -217,7 +221,7 @@ SourcePtr SimulatedSource::beforeLastAct() const
     const auto view = m_simulation->view();
     const auto& when = *(*view.interventions)[run().interventionsDone() - 1].line.when;
     auto before = view.replayTo(when.event);
-    // The run keeps the time that had passed between its last event and the act.
+    // Restore the time that had passed between the last event and the undone act.
     before->waitUntil((when.event ? (*view.trace)[when.event].at : Instant{}) + when.time);
     closeAnswered(*before, *m_inherited.answers);
     return std::make_unique<SimulatedSource>(

@@ -11,7 +11,8 @@ namespace {
 
 constexpr auto momentTime = std::chrono::milliseconds(250);
 
-/// Larger runs are not copied while they play; the copies only serve to disable buttons.
+/// Runs above this size in bytes are not copied while they play. The copy is only used to disable
+/// the buttons of impossible acts.
 constexpr std::size_t largeRun = std::size_t{16} << 20;
 
 struct SimulatedView final : SourceView

@@ -16,7 +16,7 @@ using render::Typeface;
 constexpr double labelSize = 11.5;
 constexpr double labelRow = 18;
 
-/// Red is kept for broken checks.
+/// Returns the colour of a series. Red is not used, because it is reserved for violated invariants.
 ColorRole seriesColor(std::size_t place)
 {
     constexpr std::array colors{ColorRole::Calm,   ColorRole::Cursor, ColorRole::Good,
@@ -30,7 +30,8 @@ double shareOf(std::size_t part, std::size_t whole)
     return static_cast<double>(part) / static_cast<double>(whole);
 }
 
-/// The axis of the figures. It is logarithmic where they differ a lot, and may end in "never".
+/// The axis for the metric's values. It is logarithmic if the values span more than a factor of
+/// 100, and it may end in "never".
 class MetricAxis
 {
 public:
@@ -88,13 +89,14 @@ public:
 private:
     analysis::metrics::Unit m_unit;
     bool m_isLogarithmic = false;
-    double m_finiteShare = 1; ///< for the finite figures
+    double m_finiteShare = 1; ///< the fraction of the axis that shows finite values
     double m_first = 0; ///< the lowest exponent
     double m_step = 1;
     int m_steps = 1;
 };
 
-/// The ranks that get a dot: both ends, evenly spaced ones between them, and some broken runs.
+/// Returns the ranks of the runs that get a dot: the first and last run, evenly spaced runs between
+/// them, the worst run, and up to 20 further runs that failed a check.
 std::vector<std::size_t> drawnRanks(const ExperimentResults& results, const CaseOutcome& own)
 {
     constexpr std::size_t maxDots = 3000;
@@ -136,7 +138,8 @@ void addCurves(Chart& chart, const ExperimentResults& results, const MetricAxis&
     const auto& varied = experiment.design.variations;
     const auto columns = varied.empty() ? 1 : varied.front().values.size();
     const auto curves = experiment.cases.size() / columns;
-    // No line leads from one name to the next.
+    // Connect the points only if the varied values are numbers. A line between two names would mean
+    // nothing.
     const bool isScale = columns > 1
         && std::ranges::all_of(varied.front().values,
                                [](const auto& value) { return ascii::isDigit(value.front()); });
@@ -200,7 +203,7 @@ void addDistributions(Chart& chart, const ExperimentResults& results, const Metr
     }
 }
 
-/// The title and the names of the series, in rows from the top.
+/// Lays out the title and the names of the series in rows, starting at the top.
 std::vector<render::TextItem> legendOf(const Chart& chart, double width,
                                        const render::TextMeasure& measure)
 {

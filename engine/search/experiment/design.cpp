@@ -18,7 +18,8 @@ using faults::actions::WordReader;
 constexpr std::string_view leftOutComment = "not transferable:";
 constexpr std::string_view delayedComment = "delayed by 2 s, so that slower settings have started";
 
-/// Takes one value and its comma from the front. Empty if there is none.
+/// Removes the first value and its comma from `list`, and returns the value; empty if there is
+/// none.
 std::string takeValue(std::string_view& list)
 {
     list = faults::network::trimmed(list);
@@ -32,7 +33,8 @@ std::string takeValue(std::string_view& list)
     return !isQuoted ? std::string(bare) : bare.empty() ? value : std::string();
 }
 
-/// "75, 150 ms" stands for 75ms and 150ms.
+/// Gives each number without a unit the next time unit in the list. For example, "75, 150 ms"
+/// becomes 75ms and 150ms.
 void shareUnit(std::vector<std::string>& values)
 {
     std::string unit;
@@ -105,14 +107,14 @@ void readMeasure(WordReader& words, ExperimentDesign& design)
     if (!words.atEnd()) {
         chosen.query = words.readUpTo(words.count(), "a query");
     }
-    // "p99<50ms" is one word.
+    // "p99<50ms" is read as one word, so split it into the measure and the bound.
     if (const auto sign = chosen.name.find_first_of("<>"); sign != std::string::npos && sign > 0) {
         chosen.query.text = chosen.name.substr(sign) + chosen.query.text;
         chosen.name.resize(sign);
     }
 }
 
-/// "nodes=3 preVote=true"
+/// Reads the settings that identify a case, such as "nodes=3 preVote=true".
 std::vector<Setting> readCase(WordReader& words)
 {
     std::vector<Setting> settings;

@@ -16,7 +16,8 @@ namespace {
 
 using faults::actions::failAt;
 
-// Errors are thrown, and prepare() catches them.
+// Returns the result's value, or throws its error with the position `place`. prepare() catches the
+// error.
 template <class T>
 T orThrowAt(SourcePosition place, Result<T> result)
 {
@@ -156,7 +157,7 @@ void bindMeasure(Experiment& experiment)
                      "expected one measure, found a list: make an experiment for each");
     }
     for (const auto& card : measureCards()) {
-        // "stale reads"
+        // Accept a name that is written as two words, such as "stale reads" for staleReads.
         if (ascii::lowerCase(line.name + line.query.text)
             == ascii::lowerCase(std::string(card.name))) {
             line.name = card.name;
@@ -175,7 +176,8 @@ void bindMeasure(Experiment& experiment)
     }
 }
 
-/// Makes the values canonical that a line names, and returns their cases.
+/// Converts the values in `settings` to their canonical form, and returns the cases that have these
+/// values.
 std::vector<std::size_t> bindCases(const Experiment& experiment, std::span<Setting> settings)
 {
     for (auto& setting : settings) {
@@ -220,7 +222,8 @@ void bindReferences(Experiment& experiment)
     }
 }
 
-/// A closed loop sends nothing during an outage, and so hides it from percentiles.
+/// Turns a closed-loop load into an open-loop load if the measure needs that. A closed loop sends
+/// nothing during an outage, and so hides the outage from the latency percentiles.
 void openLoad(Experiment& experiment, scenario::parser::Line& line)
 {
     auto* load = actAs<faults::actions::Load>(line);
@@ -238,8 +241,8 @@ void openLoad(Experiment& experiment, scenario::parser::Line& line)
     experiment.opensLoad = true;
 }
 
-/// Gives the loads that are open, or will be, their clients, unless the design says how many
-/// there are. A shared past must stay as it was.
+/// Adds enough clients for the loads that are, or will become, open-loop. Does nothing if the
+/// design sets the number of clients, or if it forks a run, whose shared prefix must not change.
 void provideClients(Experiment& experiment)
 {
     const auto& design = experiment.design;
@@ -265,7 +268,8 @@ void provideClients(Experiment& experiment)
     }
 }
 
-/// More clients would make a closed loop heavier.
+/// Limits a closed-loop load to the original number of clients. The clients that provideClients()
+/// added would otherwise increase that load.
 void keepClosedLoad(const Experiment& experiment, scenario::parser::Line& line)
 {
     auto* load = actAs<faults::actions::Load>(line);
@@ -290,7 +294,7 @@ scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Experime
     for (auto& each : design.lines) {
         openLoad(experiment, each.line);
         keepClosedLoad(experiment, each.line);
-        // The slowest runs must not drop out.
+        // Let `until` time out without failing, so that the slowest runs stay in the results.
         if (auto* until = std::get_if<scenario::parser::Until>(&each.line.statement);
             until != nullptr && !countsEvents) {
             until->mayTimeOut = true;
@@ -324,7 +328,8 @@ void planCase(Experiment& experiment, ExperimentCase& which)
         }
         which.query = *parsed;
     }
-    // Each run copies the card, and no measure draws a picture.
+    // Drop the card's picture descriptions, because each run copies the card and no measure draws a
+    // picture.
     auto lean = std::make_shared<scenario::parser::Plan>(**plan);
     lean->about.card.pictures = {.failures = (*plan)->about.card.pictures.failures};
     which.plan = std::move(lean);
@@ -468,7 +473,7 @@ scenario::parser::PlanPtr planOf(const Experiment& experiment, std::size_t run)
     if (hasFork(experiment.design)) {
         return scenario::parser::preparePlan(seeded(experiment, run)).value();
     }
-    // Only the seed differs, so nothing needs to be checked again.
+    // The runs of a case differ only in their seed, so the plan needs no second validation.
     auto plan = std::make_shared<scenario::parser::Plan>(*experiment.caseOf(run).plan);
     plan->about.seed = plan->settings.seed = experiment.seedOf(run);
     return plan;
@@ -504,7 +509,9 @@ Result<void> runMissing(const Experiment& experiment, Samples& samples,
     samples.resize(experiment.runs());
     std::mutex mutex;
     std::map<std::size_t, Error> errors;
-    std::atomic<std::size_t> end = samples.size(); // the first error is the same on any threads
+    // Runs before the first failed run still execute, so the reported error does not depend on the
+    // number of threads.
+    std::atomic<std::size_t> end = samples.size();
     support::ThreadPool(work.threads).run(samples.size(), [&](std::size_t run, unsigned thread) {
         if (run >= end || samples[run].state != Sample::State::Missing
             || !experiment.caseOf(run).plan

@@ -103,7 +103,8 @@ json::object runJson(const ExperimentResults& results, std::size_t run)
     return all;
 }
 
-/// A line for each member, case and run. The runs never stand in memory as one value.
+/// Returns the results as JSON, with one line for each top-level member, case and run. The runs are
+/// serialized one by one, so they are never held in memory as a single JSON value.
 std::string jsonFile(const ExperimentResults& results)
 {
     const auto reported = summaryTextOf(results, {});
@@ -256,7 +257,7 @@ td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
     return page + "</html>\n";
 }
 
-/// Throws where the value is something else.
+/// Reads a sample from JSON. Throws if the value is not a valid run.
 Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
 {
     const std::string_view word = run.at("state").as_string();

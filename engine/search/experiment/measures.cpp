@@ -22,7 +22,7 @@ struct MeasuredRun
     const session::ScenarioRunner& runner;
     trace::TracePtr trace;
     Instant from;
-    std::uint64_t matches = 0; ///< events that fit the query, or times that it became true
+    std::uint64_t matches = 0; ///< how many events matched the query, or how often it became true
     std::optional<Duration> heldAfter{};
 };
 
@@ -43,13 +43,14 @@ double nanosecondsOf(Duration time)
     return static_cast<double>(time.count());
 }
 
-/// The last event before measuring begins.
+/// Returns the last event before the measurement begins.
 EventId eventBefore(const MeasuredRun& run)
 {
     return trace::eventAt(*run.trace, run.from - Duration(1));
 }
 
-/// Returns nullopt if no request has been decided. Leaves out the requests of the start-up.
+/// Returns the request totals of the measured interval, without the start-up requests. Returns
+/// nullopt if no request has an outcome.
 std::optional<analysis::metrics::RunTotals> requestsOf(const MeasuredRun& run)
 {
     const analysis::requests::RequestModel model(*run.trace);
@@ -85,7 +86,8 @@ Figure perRequest(const MeasuredRun& run)
         : std::nullopt;
 }
 
-/// A measure of the table, which gives its label and its unit.
+/// Returns the card for a measure from the table in analysis::metrics, which supplies the label and
+/// the unit.
 template <Measure Row, Figure (*Read)(const MeasuredRun&) = ofRequests<Row>>
 MeasureCard cardOfRow(std::string_view name, MeasureCard::Needs needs,
                       std::string_view incidence = {})
@@ -141,8 +143,8 @@ Figure anyMatch(const MeasuredRun& run)
     return run.matches > 0 ? 1 : 0;
 }
 
-/// Puts the measure's query to a run after each of its steps. One with names of `let` lines cannot
-/// hold before these have run, and then keeps their nodes.
+/// Evaluates the measure's query after each step of a run. A query that uses `let` names cannot
+/// hold until those `let` lines have run. After that, the names keep their nodes.
 class QueryWatch
 {
 public:
@@ -189,7 +191,8 @@ public:
     }
 
 private:
-    /// A `let` line is a move of its own and changes no node, so it still means the same one.
+    /// Resolves the `let` lines that have run since the last call. A `let` line is a separate step
+    /// that changes no node, so resolving it afterwards selects the same node as the run did.
     void followNames()
     {
         const auto& runner = m_run.runner;
@@ -220,15 +223,15 @@ private:
 
     analysis::query::Query m_query;
     MeasuredRun& m_run;
-    std::optional<analysis::query::EventFilter> m_events; ///< nothing while a name has no node
+    std::optional<analysis::query::EventFilter> m_events; ///< unset while a name is unresolved
     scenario::parser::NamedNodes m_named;
-    std::size_t m_line = 0; ///< the first that followNames() has not seen
+    std::size_t m_line = 0; ///< the first line that followNames() has not seen
     EventId m_seen;
-    std::optional<Instant> m_faultAt; ///< the first
+    std::optional<Instant> m_faultAt; ///< the time of the first fault in the measured interval
     bool m_held = false;
 };
 
-/// Follows the lines of a run, to see whether its faults come when the scenario says.
+/// Follows the lines of a run to check whether its faults happen at their scheduled times.
 class FaultWatch
 {
 public:
@@ -238,7 +241,7 @@ public:
         update({});
     }
 
-    /// Call it after each advance. before: the newest event until then.
+    /// Call this after each advance of the run. `before` is the last event before that advance.
     void update(EventId before)
     {
         using Is = scenario::interpreter::LineState::Status;
@@ -254,7 +257,7 @@ public:
                     : "";
             }
             const auto* act = scenario::interpreter::statementOf<faults::actions::Act>(line);
-            // Up to a fork, the past is what it was.
+            // Ignore the faults before a fork, because they only repeat the original run.
             const bool isPast = runner.interventionsDone() < runner.interventions()->size();
             if (act != nullptr && !isPast && states[m_next].status == Is::Done
                 && before < runner.last()
@@ -268,10 +271,11 @@ public:
         }
     }
 
-    /// The remark on the first late line that has delayed a fault; empty if none has.
+    /// Returns the warning about the first late line that has delayed a fault; empty if there is
+    /// none.
     [[nodiscard]] const std::string& lateFault() const { return m_lateFault; }
 
-    /// The fault after which no time has passed, or nullptr.
+    /// Returns the last fault if no time has passed since it was injected, or else nullptr.
     [[nodiscard]] const scenario::parser::PlannedLine* faultAtEnd() const
     {
         return m_newestAt == m_run.runner.now() ? m_newest : nullptr;
@@ -280,7 +284,7 @@ public:
 private:
     const MeasuredRun& m_run;
     std::size_t m_next = 0;
-    std::string m_delay; ///< the remark on the newest line with a time, if that came late
+    std::string m_delay; ///< the warning about the last `at` line, if that line ran late
     std::string m_lateFault;
     const scenario::parser::PlannedLine* m_newest = nullptr;
     Instant m_newestAt{};
@@ -316,7 +320,8 @@ bool majorityWaitedForClients(const MeasuredRun& run)
     return 2 * prompt < std::ssize(model.submitted());
 }
 
-/// Those of a single run, and what keeps its figure from meaning what people expect.
+/// Returns the run's own warnings, and warnings about conditions that make its measured value
+/// misleading. Returns nullptr if there are none.
 std::shared_ptr<const std::vector<scenario::interpreter::RunWarning>>
 remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& faults)
 {

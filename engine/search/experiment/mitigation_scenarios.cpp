@@ -6,7 +6,8 @@
 namespace lightcone::search::experiment {
 namespace {
 
-/// The user's text with the settings of `cluster`, up to `end`.
+/// Returns a plan of the user's scenario text with the settings of `cluster`. Adds a `stop` at
+/// `end` if the text has none.
 Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
                                               const scenario::parser::Plan& cluster, Instant end)
 {

@@ -33,12 +33,12 @@ std::set<std::string> otherValuesOf(const Variable& variable, const scenario::pa
         values = {proposed.begin(), proposed.end()};
     }
     if (values.size() > 1 && faults::actions::isNumber(variable.baselineValue)) {
-        values.insert("0"); // it often turns a mechanism off
+        values.insert("0"); // 0 often turns a mechanism off
         const auto next =
             std::to_string(std::strtoull(variable.baselineValue.c_str(), nullptr, 10) + 1);
         if (const auto larger = clusterWith(variable, next, cluster);
             larger && (*larger)->about.members.size() > cluster.about.members.size()) {
-            values.insert(next); // one more node is the least that can be added
+            values.insert(next); // the smallest change that adds a node
         }
     }
     values.erase(variable.baselineValue);

@@ -16,10 +16,11 @@ namespace {
 
 using explain::incidents::ImpactMetric;
 
-// These bound the work.
+// These limits bound the work of the search.
 constexpr std::size_t maxScreened = 16;
 constexpr std::size_t maxFinalists = 5;
-// Settings that weaken a guarantee have their own places, so that they displace no safe setting.
+// Settings that weaken a guarantee have separate quotas, so that they do not displace safe
+// settings.
 constexpr std::size_t maxScreenedWeakening = 4;
 constexpr std::size_t maxFinalistsWeakening = 2;
 constexpr std::size_t seedsPerRound = 12;
@@ -46,7 +47,9 @@ explain::incidents::ImpactRange fullRangeOf(const explain::incidents::Incident& 
     return range;
 }
 
-/// Harm that goes on and on is measured only until some time after the last fault or repair.
+/// Returns the range in which the impact is measured. For a very long incident, the range ends
+/// after `maxIncidentEvents` events or some time after the last fault or repair, whichever is
+/// later.
 explain::incidents::ImpactRange measuredRangeOf(const trace::Trace& events,
                                                 const explain::incidents::Incident& incident)
 {
@@ -64,11 +67,11 @@ explain::incidents::ImpactRange measuredRangeOf(const trace::Trace& events,
     return range;
 }
 
-/// What is kept of one rerun.
+/// The measurements of one rerun.
 struct ImpactSample
 {
     RunScores scores{};
-    /// Of the whole run, so that harm cannot hide beside the range.
+    /// The impact over the whole run, so that impact outside the incident's range is noticed too.
     explain::incidents::Impact overall{};
     std::uint64_t events = 0;
     friend bool operator==(const ImpactSample&, const ImpactSample&) = default;
@@ -79,7 +82,7 @@ struct MitigationCandidate
     Mitigation mitigation{};
     scenario::parser::PlanPtr plan{};
     std::vector<Result<ImpactSample>> samples{}; ///< by seed offset
-    std::vector<RunScores> standardScores{}; ///< under the standard fault that is being tried
+    std::vector<RunScores> standardScores{}; ///< scores under the standard fault being tried
 };
 
 class MitigationSearch
@@ -95,7 +98,7 @@ public:
     {
     }
 
-    /// Errors are thrown.
+    /// Runs the search, and passes intermediate results to `grown`. Throws on an error.
     MitigationResults search(const std::function<void(const MitigationResults&)>& grown)
     {
         sampleUpTo(1, 0.01);
@@ -173,8 +176,8 @@ private:
         }
     }
 
-    /// A limit such as `retries` may help only once it outlasts the fault. So a setting that
-    /// matters to this run is also tried with a much larger value, unless that adds nodes.
+    /// Adds a candidate with a much larger value for each setting that affects this run, unless the
+    /// setting adds nodes. A limit such as `retries` may help only once it outlasts the fault.
     void proposeTenfold()
     {
         std::map<std::string, std::optional<Variable>> variables;
@@ -201,7 +204,8 @@ private:
         return sample && *sample != *m_baseline.samples.front();
     }
 
-    /// Calls `work` for the baseline and each trial, on all threads. The progress rises to `share`.
+    /// Calls `work` for the baseline and each candidate, on all threads. The reported progress
+    /// rises to `share`.
     void forEachCandidate(double share, const std::function<void(MitigationCandidate&)>& work)
     {
         const auto jobs = m_candidates.size() + 1;
@@ -274,7 +278,8 @@ private:
         }
     }
 
-    /// A closed load sends less while it waits, so there only its successes tell.
+    /// Returns a score for the requests that were not served; lower is better. A closed-loop load
+    /// sends fewer requests while it waits, so its score is the negated number of successes.
     [[nodiscard]] std::int64_t unservedIn(const ImpactSample& sample) const
     {
         return m_incident.hasClosedLoad ? -sample.overall.valueOf(ImpactMetric::Successes)
@@ -282,8 +287,8 @@ private:
                 + sample.overall.valueOf(ImpactMetric::Waiting);
     }
 
-    /// By how much the figure is lower than the baseline's, in each seed from `first` on that both
-    /// have.
+    /// Returns the baseline's value of `figure` minus the candidate's, for each seed from `first`
+    /// on in which both runs succeeded.
     [[nodiscard]] std::vector<double>
     savings(const MitigationCandidate& trial, std::size_t first,
             const std::function<std::int64_t(const ImpactSample&)>& figure) const
@@ -317,7 +322,8 @@ private:
         return all;
     }
 
-    /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
+    /// Returns the candidate's gain in the metric for each seed from `first` on. Impact that is
+    /// only postponed does not count as a gain, and neither does a wait that turns into an error.
     [[nodiscard]] std::vector<double> gainsOf(const MitigationCandidate& trial, std::size_t first,
                                               ScoredMetric metric) const
     {
@@ -335,7 +341,8 @@ private:
                 gains[i] = std::min(gains[i], 0.0);
             }
         }
-        // A cluster that is still starting has no outage and no leader to lose, but serves nobody.
+        // A candidate gains nothing if it starts serving later than the baseline. A cluster that is
+        // still starting has no outage and no leader to lose, but it serves no requests either.
         const auto earlier = savings(trial, first, [&](const ImpactSample& each) {
             return (std::max(each.scores.firstSuccess, m_result.range.from) - Instant()).count();
         });
@@ -383,7 +390,9 @@ private:
         return score;
     }
 
-    /// A setting that only gives the victim's keys to another node loses when that one is hit.
+    /// Returns true if the gains are negative for some faulty node. This detects a setting that
+    /// only moves the faulty node's keys to another node, and so does worse when that other node
+    /// fails.
     [[nodiscard]] bool onlyShiftsImpact(const std::vector<double>& gains) const
     {
         std::vector<double> byVictim(std::max<std::size_t>(m_run.keyOwners.size(), 1));
@@ -393,8 +402,8 @@ private:
         return std::ranges::min(byVictim) < 0;
     }
 
-    /// Of the values of a setting that help equally in every seed so far, the nearest one is
-    /// enough. With one seed, only a value that removes all of the harm is known to be as good.
+    /// Drops a candidate if a smaller change of the same setting helps at least as much in every
+    /// seed so far. With only one seed, the smaller change must remove all of the impact.
     void dropNeedlesslyLarge()
     {
         const auto helpsAsMuch = [&](const MitigationCandidate& smaller,
@@ -421,12 +430,13 @@ private:
         }
     }
 
-    /// Returns the metric with the largest gain in the seeds from `first` on. The user's own run
-    /// must gain too, and fresh seeds only test the metric that was chosen before.
+    /// Returns the metric with the largest gain in the seeds from `first` on. If `first` is 0, the
+    /// user's own run must gain too. Fresh seeds only test the metric that was chosen earlier.
     [[nodiscard]] std::optional<ScoredMetric> targetOf(const MitigationCandidate& trial,
                                                        std::size_t first) const
     {
-        // While writes are blocked, chance decides whether reads have a gap too.
+        // While writes are blocked, it is a matter of chance whether reads have an outage too. So
+        // the total outage is not used as the target.
         const auto& unchanged = m_baseline.mitigation.scores.impact;
         const bool areWritesBlocked = unchanged.writeOutage > unchanged.tally.outage;
         std::optional<ScoredMetric> target;
@@ -445,8 +455,9 @@ private:
         return target;
     }
 
-    /// Keeps the trials that gain in the seeds from `first` on: safe ones first, and then by score.
-    /// One that cannot run with a seed of the baseline goes too: that may have been its worst run.
+    /// Keeps the candidates that gain in the seeds from `first` on, and sorts them: safe candidates
+    /// first, and then by score. Drops a candidate that cannot run with one of the baseline's
+    /// seeds, because that seed might have been its worst run.
     void keepGaining(std::size_t first)
     {
         std::multimap<std::pair<bool, double>, MitigationCandidate, std::greater<>> ranked;
@@ -473,7 +484,8 @@ private:
         }
     }
 
-    /// Of the trials that go, those that lose data are reported, because users may think of them.
+    /// Keeps the best candidates within the given quotas. A dropped candidate that loses writes is
+    /// reported as rejected, because users may think of that setting themselves.
     void keepBest(std::size_t safeCount, std::size_t weakeningCount, int perParameter)
     {
         std::map<std::pair<bool, std::string>, int> uses;
@@ -515,11 +527,12 @@ private:
             })) {
             return Drawback::StaleReads;
         }
-        // Chance decides the fate of a few requests, so most seeds must agree.
+        // The outcome of a few requests is a matter of chance, so most seeds must be worse.
         const auto served =
             savings(trial, 0, [&](const ImpactSample& each) { return unservedIn(each); });
         const auto worse = std::ranges::count_if(served, [](double each) { return each < 0; });
-        // Consistency is paid for with availability.
+        // A candidate that improves safety may serve fewer requests, because consistency costs
+        // availability.
         if (!isSafetyMetric(trial.mitigation.target) && sum(served) < 0
             && 2 * worse > std::ssize(served)) {
             return Drawback::Unserved;
@@ -601,7 +614,7 @@ private:
         }
     }
 
-    /// One more round of seeds that had no part in choosing the finalists.
+    /// Tests the finalists with one more round of seeds that were not used to choose them.
     void confirm(double chance)
     {
         m_result.freshSeeds += seedsPerRound;
@@ -639,7 +652,8 @@ findMitigations(const session::RunPrefix& run, const explain::incidents::Inciden
 {
     const auto range = measuredRangeOf(run.trace(), incident);
     try {
-        // A slower failover would lose the same writes just after the run's end.
+        // After lost writes or stale reads, rerun beyond the original end. Otherwise a slower
+        // failover would look better, because it loses the same writes just after that end.
         const bool isInconsistent = incident.impact.lostWrites + incident.impact.staleReads > 0;
         const auto end = range.to + explain::incidents::settlingTime;
         const auto timed = timedRunOf(run, isInconsistent ? end : std::min(run.end, end),

@@ -81,7 +81,7 @@ std::string sideEffectText(const SideEffect& effect, const TextTranslator& say)
                meanScoreText(effect.after, effect.metric, say)});
 }
 
-/// Returns what is worse in the user's own run; empty if nothing is.
+/// Returns a sentence about the metrics that get worse in the user's own run; empty if none does.
 std::string ownRunCaveat(const MitigationResults& found, const Mitigation& mitigation,
                          const TextTranslator& say)
 {

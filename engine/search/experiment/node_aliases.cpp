@@ -17,7 +17,7 @@ using faults::actions::Verb;
 
 namespace {
 
-/// True for a role such as candidate, which a node has only on its way to another role.
+/// Returns true for a transitional role, such as candidate.
 bool isPassingRole(const node::Card& card, const std::string& role)
 {
     const auto* field = session::changingRoleField(card);
@@ -94,8 +94,8 @@ bool NodeAliases::isRepairedByName(const session::PastAct& fault) const
     return !scenario::parser::referencesIn(act).empty() && !session::selectsByState(act, m_about);
 }
 
-/// A repair goes to the nodes that its fault hit. If it ended several faults that may hit
-/// different nodes in another run, each of them gets a line.
+/// Adds the statements for a repair, aimed at the nodes that its fault hit. If the repair ended
+/// several faults that may hit different nodes in another run, each fault gets its own repair line.
 void NodeAliases::addRepair(const session::PastAct& past)
 {
     auto unmatched = past.written;
@@ -134,7 +134,8 @@ std::vector<EventId> NodeAliases::faultsRepairedBy(const session::PastAct& repai
         starts.push_back(ended.start);
     }
     std::erase_if(starts, [this](EventId start) { return !m_faults.contains(start); });
-    // A restart also ends the fault of a full disk, but a node can be restarted only once.
+    // A restart also ends a full-disk fault, but a node can be restarted only once. So if the
+    // repair is the direct inverse of some fault, drop the faults that it ends only indirectly.
     const auto isIndirect = [&](EventId start) {
         return inverseOf(m_faults.at(start)) != verbOf(repair.written);
     };
@@ -150,8 +151,9 @@ Verb NodeAliases::inverseOf(const TransferredFault& fault)
     return faults::actions::cardOf(verbOf(fault.original)).inverse;
 }
 
-/// Returns true if the repair must spare other faults, and the plain inverse might not: two
-/// faults of one kind can hit the same node in another run. A node cannot crash or pause twice.
+/// Returns true if the plain inverse of the fault might also end other faults that the repair must
+/// leave active. This can happen because two faults of the same kind can hit the same node in
+/// another run. Crashes and pauses are exempt, because a node cannot crash or pause twice.
 bool NodeAliases::mayEndTooMuch(const session::PastAct& repair, EventId start) const
 {
     const auto& own = m_faults.at(start);
@@ -184,7 +186,8 @@ std::string NodeAliases::newName(const std::string& role)
     return fmt::format("{}_{}", role, ++m_named[role]);
 }
 
-/// Adds a `let` line if the node `hit` needs a new name. nullptr: the reference can stay.
+/// Returns the alias for the node `hit`, and adds a `let` line if the node needs a new alias.
+/// Returns nullptr if the reference can stay unchanged.
 NodeAliases::Alias* NodeAliases::aliasOf(const faults::actions::NodeReference& who,
                                          const std::string& hit,
                                          const std::map<std::string, std::string>& roles)
@@ -196,7 +199,8 @@ NodeAliases::Alias* NodeAliases::aliasOf(const faults::actions::NodeReference& w
     const bool isName = !who.query && who.source.text == hit;
     const auto role = roles.contains(hit) ? roles.at(hit) : "";
     const auto known = m_aliases.find(*node);
-    // An isolated follower campaigns, but with another seed it may not have begun yet.
+    // A faulty node keeps its alias while it has a transitional role. For example, an isolated
+    // follower becomes a candidate, but with another seed it may still be a follower at this time.
     if (isName && known != m_aliases.end()
         && (role.empty()
             || (known->second.isHarmed

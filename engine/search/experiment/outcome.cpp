@@ -8,7 +8,7 @@
 namespace lightcone::search::experiment {
 namespace {
 
-/// Less is better.
+/// Converts a measured value to a cost, for which lower is always better.
 double costOf(const Experiment& experiment, double figure)
 {
     return experiment.measure.moreIsBetter ? -figure : figure;
@@ -64,7 +64,8 @@ public:
     {
     }
 
-    /// The best case is one that no other beats. Of several, it beats the most.
+    /// Finds the best case, which is a case that no other case beats. If there are several, the
+    /// best case is the one that beats the most cases.
     void findBest(Comparison& group)
     {
         auto& cases = m_outcome.cases;
@@ -127,7 +128,8 @@ private:
         return m_outcome.cases[one].isComparable() && m_outcome.cases[one].failedRuns == 0;
     }
 
-    /// All pairs share the risk (Bonferroni), because the data choose the best case.
+    /// Runs a sign test on two cases. The significance level is divided by the number of pairs
+    /// (Bonferroni), because the best case is chosen from the same data.
     [[nodiscard]] SignTest test(std::size_t one, std::size_t other) const
     {
         std::vector<double> gains;
@@ -142,7 +144,8 @@ private:
                             / static_cast<double>(std::max<std::size_t>(m_outcome.pairs, 1)));
     }
 
-    /// Winning most seeds is not enough if the figure that people see is worse.
+    /// Returns true if the case `one` wins the sign test against `other`. Winning most seeds is not
+    /// enough: its reported median or mean must not be worse either.
     [[nodiscard]] bool beats(std::size_t one, std::size_t other) const
     {
         const auto& cases = m_outcome.cases;
@@ -182,7 +185,7 @@ std::vector<std::vector<std::size_t>> loadSweepsOf(const Experiment& experiment)
     for (auto& sweep : sweeps) {
         std::ranges::stable_sort(sweep, {}, [&](std::size_t index) {
             return sizeOfValue(experiment.cases[index].values[*load].value)
-                .value_or(never); // "max"
+                .value_or(never); // a rate of "max" sorts last
         });
     }
     return sweeps;

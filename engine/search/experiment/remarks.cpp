@@ -45,7 +45,8 @@ private:
         return caseText(m_experiment, m_experiment.cases[place], m_translate);
     }
 
-    /// "3 with 75 ms and 1 with 100 ms"; empty if no case has any.
+    /// Formats a count for each case, as in "3 with 75 ms and 1 with 100 ms". The result is empty
+    /// if all counts are zero.
     [[nodiscard]] std::string counts(std::size_t CaseOutcome::*member) const
     {
         std::vector<std::string> parts;
@@ -107,7 +108,8 @@ private:
         }
     }
 
-    /// One for each line on which runs have remarked, with the words of the first.
+    /// Adds a remark for each scenario line that caused warnings in runs. The remark quotes the
+    /// warning of the first such run.
     void addRemarksOfRuns(std::vector<std::string>& remarks) const
     {
         struct CountedRemark
@@ -154,7 +156,8 @@ private:
         }
     }
 
-    /// Only where it decides the question: capacity without limits, and writes lost in a crash.
+    /// Adds remarks on what the simulation does not model, but only if that decides the result:
+    /// capacity without resource limits, and writes that are lost in a crash.
     void addWhatTheModelOmits(std::vector<std::string>& remarks) const
     {
         const auto limits = scenario::parser::measuredLimitsFor(m_experiment.cluster->about.card);

@@ -12,11 +12,13 @@
 namespace lightcone::search::experiment {
 namespace {
 
-/// Bounds the work: the standard faults test the reaction to a fault, and not the capacity.
+/// Limits the request rate to bound the work. The standard faults test the reaction to a fault, and
+/// not the capacity.
 constexpr double maxStandardRate = 100;
 constexpr Duration maxWarmUp = std::chrono::seconds(32);
 
-/// Returns the line of the run's first load, without an end.
+/// Returns the line of the run's first load, without its duration and with a limited rate. Returns
+/// a default load if the run has none.
 std::string standardLoadOf(const TimedRun& original)
 {
     for (const auto& past : original.acts) {
@@ -49,8 +51,9 @@ std::string calmScenarioOf(const scenario::parser::Plan& cluster, const std::str
                        toScenarioText(time));
 }
 
-/// Returns a time within whose first half each cluster serves a request, because a cluster that is
-/// still starting has no leader to lose.
+/// Returns the warm-up time before a standard fault. Each cluster serves a request within the first
+/// half of that time. The warm-up is needed because a cluster that is still starting has no leader
+/// to lose.
 Duration warmUpOf(std::span<const scenario::parser::PlanPtr> clusters, const std::string& load,
                   const Progress& progress)
 {
@@ -164,7 +167,7 @@ std::optional<SideEffect> sideEffectOf(const StandardFault& fault,
         && std::ranges::none_of(before.first(seeds), &RunScores::endsInOutage);
     for (const auto metric : allScoredMetrics) {
         if (stops && metric == ScoredMetric::Errors) {
-            continue; // the outage says more
+            continue; // the lasting outage is reported instead of the errors
         }
         SideEffect effect{fault, metric, 0, 0, seeds, stops && metric == ScoredMetric::Outage};
         std::vector<double> reductions;
@@ -173,7 +176,8 @@ std::optional<SideEffect> sideEffectOf(const StandardFault& fault,
             effect.after += static_cast<double>(after[seed].valueOf(metric));
             reductions.push_back(reductionOf(metric, before[seed], after[seed], baselineLatency));
         }
-        // Where the unchanged cluster has such a problem too, chance decides its size.
+        // A new safety problem counts without a test. If the unchanged cluster has the problem too,
+        // its size varies by chance, so the increase must pass the sign test.
         const bool isNew = isSafetyMetric(metric) && effect.before == 0;
         if (effect.after > effect.before
             && (isNew || signTest(reductions, significanceLevel).showsLoss())) {

@@ -8,7 +8,8 @@
 namespace lightcone::search::experiment {
 namespace {
 
-/// The largest k for which fewer than k successes in n trials have at most the chance `tail`.
+/// Returns the largest k for which the probability of fewer than k successes in n trials is at most
+/// `tail`.
 std::size_t binomialRank(std::size_t n, double success, double tail)
 {
     const auto odds = success / (1 - success);
@@ -22,7 +23,7 @@ std::size_t binomialRank(std::size_t n, double success, double tail)
     return k;
 }
 
-/// The highest chance of success that is compatible with so few successes.
+/// Returns the upper confidence bound for the success probability, given `successes` in n trials.
 double highestChance(std::size_t successes, std::size_t n, double tail)
 {
     Interval range{0, 1};
@@ -33,9 +34,10 @@ double highestChance(std::size_t successes, std::size_t n, double tail)
     return range.high;
 }
 
-/// The largest k for which fewer than k losses in n pairs speak against a fair coin: a coin with a
-/// uniformly drawn bias makes them at least 1 / `chance` times as likely. With a fair coin, that
-/// ratio is a martingale. So it ever gets that high with at most that chance (Ville's inequality).
+/// Returns the largest k for which fewer than k losses in n pairs reject the hypothesis of a fair
+/// coin. The test rejects if the losses are at least 1 / `chance` times as likely under a coin with
+/// a uniformly drawn bias. Under a fair coin, this likelihood ratio is a martingale. So the
+/// probability that it ever reaches that threshold is at most `chance` (Ville's inequality).
 std::size_t sequentialRank(std::size_t n, double chance)
 {
     const auto pairs = static_cast<double>(n);
@@ -118,7 +120,8 @@ std::optional<Interval> intervalOfMean(std::span<const double> sorted, bool isCo
     for (const auto figure : sorted) {
         squares += (figure - mean) * (figure - mean);
     }
-    // The 97.5 % point of Student's distribution, as a series around that of the normal one.
+    // Approximate the 97.5 % quantile of Student's t-distribution by a series around the normal
+    // quantile.
     const auto degrees = static_cast<double>(n - 1);
     const auto point = 1.959964 + (2.372272 + 2.822499 / degrees) / degrees;
     const auto reach = point * std::sqrt(squares / degrees / static_cast<double>(n));

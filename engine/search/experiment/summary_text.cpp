@@ -17,7 +17,7 @@ namespace {
 
 using render::withThousandsSeparators;
 
-/// "eu-us 40 ms"; empty for one site.
+/// Returns the latencies between regions as text, such as "eu-us 40 ms"; empty for a single site.
 std::string distancesText(const std::string& geography, const TextTranslator& say)
 {
     const auto* known = std::ranges::find(faults::actions::geographies, geography,
@@ -99,7 +99,8 @@ private:
              name(run % m_outcome.cases.size()), std::to_string(m_experiment.seedOf(run))});
     }
 
-    /// Says which nodes the clients ask, and how to spread them if that would change anything.
+    /// Returns a sentence that names the nodes which the clients contact. It also says how to
+    /// spread the clients, if that would reach more nodes.
     [[nodiscard]] std::string clients() const
     {
         std::vector<std::string> lists;
@@ -227,7 +228,8 @@ private:
                                     : "";
     }
 
-    /// The brief table also omits the statistics, which table() puts into these columns.
+    /// Removes the empty columns. Unless `keepsStatistics` is true, also removes the columns in
+    /// which table() puts the statistics.
     [[nodiscard]] static std::vector<std::vector<std::string>>
     withoutEmptyColumns(std::vector<std::vector<std::string>> rows, bool keepsStatistics)
     {

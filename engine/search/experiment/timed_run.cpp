@@ -14,7 +14,9 @@ namespace {
 
 constexpr auto rerunPositions = session::PositionPolicy::WithActs;
 
-/// Empty if the run has single requests, whose words may mean a certain node or its keys.
+/// Returns the nodes among which the keys are partitioned, if an act hits one of them. The result
+/// is empty if the run has individual requests, because they may refer to a specific node or its
+/// keys.
 std::vector<std::string> keyOwnersHitIn(const TimedRun& timed)
 {
     const auto& about = timed.cluster->about;
@@ -41,7 +43,7 @@ std::vector<std::string> keyOwnersHitIn(const TimedRun& timed)
     return isHit ? owners : std::vector<std::string>();
 }
 
-/// A replay that keeps only its events, and writes down the scenario that does the same.
+/// A replay that keeps only its events, and writes a scenario that reproduces it.
 class RerunRecorder final : public session::ReplayedRun
 {
 public:
@@ -84,7 +86,9 @@ public:
     }
 
 private:
-    /// A line with a time comes before all steps of that instant, so a later one names its event.
+    /// Returns the line that executes the statement at the current position. A line with a time
+    /// runs before all steps of that instant. So if a step has already run at this instant, the
+    /// line uses `at #N` instead.
     [[nodiscard]] std::string lineOf(scenario::parser::Statement statement) const
     {
         using scenario::parser::LineTiming;
@@ -161,7 +165,7 @@ Result<Rerun> rerun(const TimedRun& timed, const scenario::parser::Plan& cluster
             options.omitted.insert(past.event);
         }
     }
-    // A setting that floods the network must not hold up the others.
+    // Limit the events, so that a setting that floods the network does not delay the other reruns.
     RerunRecorder recorder(plan, 10 * timed.events + 10'000);
     const auto done = session::replayActs(timed.acts, timed.cluster->about, recorder, options,
                                           {.cancelled = progress.cancelled});

@@ -28,7 +28,8 @@ LineTiming atTime(Instant at)
     return {LineTiming::Kind::At, at.time_since_epoch()};
 }
 
-/// Another run has other messages under way, and other timers.
+/// Returns false for acts on a single message or timer, because another run has other messages and
+/// timers, and for reseeding.
 bool isTransferable(const faults::actions::Act& act)
 {
     return !std::holds_alternative<faults::actions::MessageAction>(act)
@@ -48,7 +49,7 @@ std::optional<std::string> soleRoleIn(const session::ScenarioRunner& run)
     return std::nullopt;
 }
 
-/// A scenario that has run to the end of its lines and of its clicks.
+/// A scenario that has run to the end of its lines and manual acts.
 class FinishedRun
 {
 public:
@@ -105,7 +106,8 @@ private:
     std::unique_ptr<session::ScenarioRunner> m_end;
 };
 
-/// So many seeds that an experiment on this run takes seconds.
+/// Returns a number of seeds with which an experiment on a run of this many events takes only
+/// seconds.
 std::size_t seedsFor(double events)
 {
     return 10 * static_cast<std::size_t>(std::clamp(3e5 / (events + 1), 3.0, 20.0));
@@ -151,7 +153,9 @@ private:
         m_design.lines.push_back({{.when = when, .statement = std::move(statement)}});
     }
 
-    /// A run plays slowly, so people crash its leader before a slower case would have one.
+    /// Returns true if the act is the first fault and comes within 2 s, but after the roles have
+    /// settled. Playback is slow, so users tend to crash the leader early, when a case with slower
+    /// elections would have no leader yet. The caller therefore delays such a fault.
     [[nodiscard]] bool isEarlyFault(const session::PastAct& past) const
     {
         if (m_hasFault || past.at >= Instant(2s) || !past.disturbs || past.roles.empty()) {
@@ -161,7 +165,8 @@ private:
         return calm && past.roles == changingRoles(calm->end());
     }
 
-    /// Up to the first click, the lines wait for what they waited for.
+    /// Copies the scripted lines up to the first manual act into the design. Their waits keep the
+    /// original conditions.
     void keepScript()
     {
         const auto click = m_plan.interventions.empty()
@@ -178,7 +183,8 @@ private:
                 return;
             }
             if (line.length || line.repetition) {
-                // Its later acts fall among the later lines, so all further acts keep their times.
+                // The end or the repetitions of this fault fall between later lines. So stop
+                // copying the script, and let all further acts keep their recorded times.
                 takeAct(line.when);
                 return;
             }
@@ -202,7 +208,8 @@ private:
             const auto isNamed = [&](const node::Member& member) {
                 return until->query && until->query->text.find(member.name) != std::string::npos;
             };
-            // The `let` lines are not kept.
+            // The design omits the original `let` lines, so a query that uses their names becomes a
+            // fixed wait.
             const bool needsLet = until->query
                 && !analysis::query::Query::parse(until->query->text,
                                                   analysis::query::QueryContext::forRun(
@@ -235,7 +242,8 @@ private:
         m_design.lines[first].line.when = when;
     }
 
-    /// Adds a load if there is none, and says whether it did. An open load gets its clients.
+    /// Adds a default load if the design has none, and returns true in that case. Also adds enough
+    /// clients for the open-loop loads.
     bool provideLoad()
     {
         auto& lines = m_design.lines;
@@ -254,14 +262,16 @@ private:
                 clients = std::max(clients, clientsFor(*load));
             }
         }
-        // Without the setting, prepare() can still add clients for a load that it opens.
+        // Set `clients` only if necessary. Without that setting, prepare() can still add clients
+        // for a load that it makes open-loop.
         if (clients > m_plan.settings.clients) {
             assignSetting(m_design.cluster.settings, "clients", std::to_string(clients));
         }
         return adds;
     }
 
-    /// The first election is no outage, so the load waits for it. Faults keep their times.
+    /// Makes the load wait for the first election, which should not count as an outage. The faults
+    /// keep their times.
     void awaitStart()
     {
         auto& lines = m_design.lines;
@@ -300,7 +310,8 @@ private:
                      RunLine{{.when = when, .statement = untilRole(*field, *role, timeout)}});
     }
 
-    /// Leaves time to recover from the last fault. A run without one gets a proposal.
+    /// Adds time to recover from the last fault. If the run has a load but no fault, proposes a
+    /// crash.
     void addEnd(bool hasLoad)
     {
         const auto runFor = [this](Duration time) {
@@ -328,17 +339,18 @@ private:
     NodeAliases m_aliases;
     AliasOptions m_naming;
     ExperimentDesign m_design;
-    Instant m_reached; ///< by the lines so far
+    Instant m_reached; ///< the time that the lines added so far have reached
     bool m_hasFault = false;
 };
 
-/// The lines that repeat a run up to the moment before that act, and reseed it there.
+/// Returns the lines that repeat a run up to just before `act`, and reseed the run there.
 std::vector<RunLine> linesUpTo(const FinishedRun& past, EventId act)
 {
     session::PastActReader reader(past.view());
     const auto& run = reader.runBefore(act);
     const EventId fork(act.value - 1);
-    // The ends and repetitions that are still to come are among the later acts.
+    // Shorten the `for` and `every` lines to what has happened so far. Their pending ends and
+    // repetitions are added with the later acts.
     std::map<std::size_t, scenario::parser::Line> shortened;
     std::multimap<EventId, scenario::parser::Line> manual;
     for (const auto& fault : run.unfinishedFaults()) {
@@ -372,7 +384,7 @@ std::vector<RunLine> linesUpTo(const FinishedRun& past, EventId act)
     return lines;
 }
 
-/// The gravest harm in which the first few seeds differ.
+/// Returns the most severe measure in which the two cases differ in the first few seeds.
 std::string tellingMeasure(ExperimentDesign design, const Progress& progress)
 {
     design.seeds = 3;
@@ -418,7 +430,8 @@ Result<ExperimentDesign> designOfFork(const std::string& scenario, const session
                             .variations = {{"act", {"with", "without"}}},
                             .seeds = seedsFor(static_cast<double>(whatIf.run.last().value) / 2),
                             .from = forkAt - Instant()};
-    // Its message is still under way, so this one act can be of any kind.
+    // The omitted act can be of any kind, even an act on a single message, because that message is
+    // still in flight at the fork.
     design.lines.push_back(
         {{.when = LineTiming{LineTiming::Kind::Event, {}, omitted}, .statement = whatIf.omitted},
          Setting{"act", "with"}});
@@ -437,7 +450,7 @@ Result<ExperimentDesign> designOfFork(const std::string& scenario, const session
             later.emplace(at, RunLine{line, Setting{"act", value}});
         }
     };
-    // As in the single what-if, a later act hits the nodes that it has hit.
+    // As in a single what-if run, each later act hits the same nodes as in the original run.
     const auto original =
         past->actsIn(omitted, trace::eventAt(past->events(), whatIf.run.end), progress);
     if (!original) {
@@ -471,7 +484,7 @@ Result<ExperimentDesign> readDesign(const std::string& text, const std::string& 
     if (!design) {
         return design;
     }
-    // Clicks before a fork are part of the past that all runs share.
+    // Manual acts before a fork belong to the prefix that all runs share.
     auto& lines = design->lines;
     const auto click = std::find_if(lines.rbegin(), lines.rend(), [](const RunLine& each) {
         return isAtEvent(each.line) && !each.condition;

@@ -31,7 +31,9 @@ Result<void> spellOutRanges(Variation& variation, const std::function<bool(std::
     return {};
 }
 
-/// Unlike a unit of time, % cannot simply be shared: 0.5 is a chance too.
+/// Adds the missing percent signs in a list such as "1, 5, 10%". Unlike a time unit, the sign
+/// cannot always be added, because a bare 0.5 is a valid probability too. Fails if the list is
+/// ambiguous.
 Result<void> sharePercent(Variation& variation, const std::function<bool(std::string)>& isValue)
 {
     std::vector<std::string> bare;
@@ -75,7 +77,8 @@ Result<void> sharePercent(Variation& variation, const std::function<bool(std::st
 Result<void> expandValues(Variation& variation, const Variable& variable,
                           const scenario::parser::Plan& cluster)
 {
-    // The values of a load are checked later. None of them is a range.
+    // The values of a load are validated later. A load has no setting that accepts "1..3" as a
+    // single value, so ranges are always expanded.
     const bool isChecked =
         variable.scope == Variable::Scope::Protocol || variable.scope == Variable::Scope::World;
     const auto isValue = [&](const std::string& value) {

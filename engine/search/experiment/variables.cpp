@@ -36,7 +36,7 @@ std::string parameterText(const describe::Value& value)
                                               : describe::toText(value);
 }
 
-/// Zero for what is neither a number nor a duration.
+/// Returns a number or a duration as a double, and 0 for any other value.
 double magnitudeOf(const describe::Value& value)
 {
     const auto kind = value.kind();
@@ -167,7 +167,8 @@ std::vector<Variable> singleVariables(const ExperimentDesign& design,
     return all;
 }
 
-/// Several loads keep the ratio of their rates, and a faster one gets more clients.
+/// Applies the value to all loads. A change of the rate keeps the ratio between the loads' rates,
+/// and a higher rate also adds clients.
 void applyToLoads(const Variable& variable, const std::string& value, std::uint32_t clients,
                   ExperimentDesign& design)
 {
@@ -203,7 +204,8 @@ bool tellsOfRegions(const std::string& key)
     return key == "regions" || key == "distances";
 }
 
-/// The cluster with the parameters that tell a protocol of its regions, as a new run has them.
+/// Returns the cluster line with the protocol's region parameters reset to the values that a new
+/// run would get.
 scenario::parser::ClusterLine withRegionParameters(scenario::parser::ClusterLine cluster)
 {
     const auto tells = [](const Setting& each) { return tellsOfRegions(each.key); };
@@ -277,7 +279,8 @@ std::vector<Variable> variablesOf(const ExperimentDesign& design,
             continue;
         }
         card.parameters = card.parameters.empty() ? first->card.parameters : card.parameters;
-        // A fault hits few requests. Outages compare only clusters that are about equally fast.
+        // A fault affects too few requests to show in p50 or p90, so use another measure. The
+        // outage is only suitable for comparing clusters that are about equally fast.
         if ((card.measure == "p50" || card.measure == "p90") && hasFaults(design)) {
             card.measure = card.name == "nodes" ? "unavailable" : "p99";
         }

@@ -11,7 +11,8 @@ namespace {
 
 using render::withThousandsSeparators;
 
-/// Returns the next value above or below: one more or less for a count, and otherwise a tenth.
+/// Returns the neighbouring value in `direction`: a count changes by one, and any other value by
+/// 10 %.
 std::string neighbourOfValue(const std::string& value, double size, int direction)
 {
     if (faults::actions::isNumber(value)) {
@@ -76,7 +77,7 @@ private:
         return fullCaseText(m_experiment, m_experiment.cases[index], m_translate);
     }
 
-    /// Names only the case's value of one variation.
+    /// Returns the label of the case's value in one variation, without its other values.
     [[nodiscard]] std::string valueName(std::size_t index, std::size_t variation) const
     {
         return settingText(m_experiment, variation,
@@ -108,13 +109,14 @@ private:
                          m_translate);
     }
 
-    /// Nobody knows whether a query asks for something good.
+    /// Returns true if the measure is a query. It is then unknown whether a higher value is better
+    /// or worse.
     [[nodiscard]] bool isNeutral() const
     {
         return m_experiment.measure.needs == MeasureCard::Needs::Query;
     }
 
-    /// Without the time from which it is taken.
+    /// Returns the measure's label, without the time at which the measurement starts.
     [[nodiscard]] std::string measure() const
     {
         const auto words = m_translate(m_experiment.measure.label);
@@ -148,7 +150,8 @@ private:
         return m_translate("{a} {b}", {measure(), boundText(m_experiment, m_translate)});
     }
 
-    /// A median of zero hides how often the metric occurs, and how large it is then.
+    /// Adds a sentence on how often the metric is above zero and how large it is then. A median of
+    /// zero would hide both.
     void addIncidence()
     {
         std::vector<std::string> clauses;
@@ -171,7 +174,8 @@ private:
             return;
         }
         const auto text = m_translate("The metric is above zero {a}.", {joined(clauses)});
-        // A mean already reflects the rare runs, and many cases would make the result too long.
+        // Move the sentence to the remarks if the result is a mean, which already reflects rare
+        // runs, or if many cases would make the result too long.
         if (m_experiment.takesMean() || clauses.size() > 3) {
             addRemark(text);
         } else {
@@ -286,7 +290,8 @@ private:
         return text;
     }
 
-    /// Returns what the comparison shows, without its workload and its numbers.
+    /// Returns the verdict of a comparison as a clause, without the workload and the measured
+    /// values.
     [[nodiscard]] std::string clauseOf(const Comparison& group) const
     {
         if (!group.best) {
@@ -317,7 +322,8 @@ private:
             : m_translate("only {a} has a result", names);
     }
 
-    /// Workloads with the same verdict share a clause. The details have a sentence for each.
+    /// Writes the result for each workload. Workloads with the same verdict share a clause in the
+    /// result, and each workload gets its own sentence in the method text.
     void writeWorkloads()
     {
         std::vector<std::pair<std::string, std::vector<const Comparison*>>> verdicts;
@@ -414,7 +420,8 @@ private:
                           {fullName(best), m_translate("{a} for {b}", {figures, measure()})});
     }
 
-    /// Names the tied cases. If one of two settings does not matter, names only the other.
+    /// Returns the names of the tied cases. If one of two varied settings does not matter, names
+    /// only the values of the other setting.
     [[nodiscard]] std::string tiedText(const Comparison& group) const
     {
         const auto count = withThousandsSeparators(group.top.size());
@@ -442,7 +449,8 @@ private:
         return listText(names, m_translate);
     }
 
-    /// For an experiment on one act; otherwise empty.
+    /// Returns the result sentence of an experiment that compares runs with and without one act.
+    /// The result is empty for other experiments.
     [[nodiscard]] std::string withAndWithout() const
     {
         const auto* act = comparedLine(m_experiment.design);
@@ -562,8 +570,9 @@ private:
         return m_cases[index].band.high < offered;
     }
 
-    /// A wider range is worth trying only if the gain still grows at the edge, the measure can
-    /// improve, and the cluster accepts a value beyond the edge.
+    /// Suggests a wider range if the best value is the lowest or highest value tried. The
+    /// suggestion also requires that the measure can still improve and that the cluster accepts a
+    /// value beyond the range.
     void suggestWiderRange(const Comparison& group, std::size_t variation)
     {
         const auto& variable = m_experiment.variables[variation];
@@ -599,7 +608,7 @@ private:
         return m_experiment.measure.moreIsBetter ? one < other : one > other;
     }
 
-    /// The bad end of "9 of 10 runs".
+    /// Returns the worse end of the band that contains 9 of 10 runs.
     [[nodiscard]] double tail(std::size_t index) const
     {
         const auto band = m_cases[index].band;
@@ -649,7 +658,8 @@ private:
                 "{a} Where they differ, the median lead is {b} ({c}).",
                 {text, leadText(test, m_experiment.measure.unit, m_translate), level});
         }
-        // A median lead would say little beside means.
+        // The result reports means, so a median lead would say little. Report the share of seeds
+        // won instead.
         const auto share =
             sequentialIntervalOfShare(test.wins, test.wins + test.losses,
                                       significanceLevel / static_cast<double>(m_outcome.pairs));

@@ -29,7 +29,7 @@ analysis::checkers::Verdict checkAnomaly(Anomaly anomaly, const sim::Simulation&
     if (anomaly == Anomaly::ErasedWrite) {
         return session::verdictOnErasedWrites(trace, world);
     }
-    // One hard history must not take the time of many runs.
+    // Limit the checker, so that one hard history does not take as long as many runs.
     constexpr std::uint64_t maxSteps = 1'000'000;
     return session::linearizabilityOf(trace, world.last(), maxSteps).verdict;
 }

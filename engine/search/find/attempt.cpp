@@ -10,7 +10,7 @@
 namespace lightcone::search::find {
 namespace {
 
-/// Whether the run needs its history: for queries about events and for `at #N` lines.
+/// Returns true if the run must record its trace, for example for event queries or `at #N` lines.
 bool needsHistory(const scenario::parser::Plan& plan)
 {
     return !plan.interventions.empty()
@@ -39,7 +39,7 @@ std::optional<Symptom> brokenInvariant(const session::ScenarioRunner& run, const
     return Symptom{found->card.name, true, found->verdict.text, run.now()};
 }
 
-/// Looks at the lines that have begun and are not decided yet.
+/// Watches the scenario lines that have started and have not passed or failed yet.
 class LineWatch
 {
 public:
@@ -48,7 +48,7 @@ public:
     {
     }
 
-    /// Returns whether the run is to end.
+    /// Returns true if the run should end, and stores a failed line in `result`.
     bool seesFailure(const session::ScenarioRunner& run, AttemptResult& result)
     {
         const auto& lines = run.lines();
@@ -85,7 +85,8 @@ public:
         return result.stuckLine.has_value();
     }
 
-    /// At the end of a run. A line that watches the whole run, or a question, is still open then.
+    /// Returns true if a watched line has passed or is still open. Call this at the end of a run,
+    /// when a line that watches the whole run, or a question, is still open.
     [[nodiscard]] bool hasHeld() const { return m_held || !m_open.empty(); }
 
 private:

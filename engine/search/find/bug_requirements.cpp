@@ -11,11 +11,11 @@ namespace {
 
 using Settings = std::vector<scenario::parser::Setting>;
 
-/// How often a fault that the mistake needs may happen in one run.
+/// The number of times per run that the search may inject a fault which the injected bug needs.
 constexpr std::uint32_t neededAmount = 2;
 
-/// Concurrent requests need several clients. A scenario that sets `clients` or has a load keeps its
-/// own.
+/// Adds `clients=3` to the settings, because concurrent requests need several clients. A scenario
+/// that sets `clients` or has a load keeps its number of clients.
 Settings withClients(Settings added, const scenario::parser::Scenario& scenario)
 {
     const auto isClients = [](const auto& setting) { return setting.key == "clients"; };
@@ -47,7 +47,8 @@ void addFaults(const node::MistakeCard& mistake, SearchGoal& goal, BugRequiremen
     }
 }
 
-/// Nothing if a line or the question does not work with these settings.
+/// Returns the search context with the added settings, or nullopt if they break a line or the
+/// query.
 std::optional<SearchContext> contextWith(const Settings& added, const SearchContext& written,
                                          const SearchGoal& goal)
 {
@@ -70,7 +71,9 @@ Result<PreparedSearch> addBugRequirements(const SearchContext& written, SearchGo
     if (const auto* mistake = injectedBugOf(*written.plan)) {
         needs.mistake = mistake->name;
         addFaults(*mistake, goal, needs);
-        // An answer to a question, and a "there is none", must be about the written cluster.
+        // Only a random or automatic search for a violated invariant may add helpful settings and
+        // requests. The result of a query, or a proof of absence, must apply to the cluster as
+        // written.
         const bool hunts = goal.question.empty() && goal.anomaly == Anomaly::None
             && (goal.strategy == Strategy::Automatic || goal.strategy == Strategy::Random);
         if (hunts && goal.requests.empty()) {

@@ -6,7 +6,7 @@
 namespace lightcone::search::find {
 namespace {
 
-/// A draft with more acts gets no control run for each of them.
+/// A draft with more lines than this gets no separate control run for each act.
 constexpr std::size_t maxSingleControls = 200;
 
 bool isActLine(const scenario::parser::Line& line)
@@ -20,7 +20,8 @@ bool isFaultLine(const scenario::parser::Line& line)
         && actOfKind<scenario::parser::Load>(line) == nullptr;
 }
 
-/// Whether the failure shows by itself that something has happened.
+/// Returns true if the failure itself proves that something has happened. This is so for an
+/// anomaly, and for an `expect never` or `expect always` that watches the run from its start.
 bool needsAnEvent(const ScenarioDraft& scenarioDraft, const Symptom& violation)
 {
     using When = scenario::parser::Expect::Kind;

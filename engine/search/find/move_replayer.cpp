@@ -11,7 +11,8 @@ MoveReplayer::MoveReplayer(const StateSpace& space)
     , m_world(space.start.world)
     , m_acts(space.start.lines())
 {
-    // The rule does not hold what has left already. A lost message dies half-way.
+    // The hold rule below does not affect messages that are already in flight, so delay them beyond
+    // the end of the search. The delay is doubled because a lost message is dropped halfway.
     const auto rest =
         2 * std::chrono::ceil<std::chrono::seconds>(space.context.end.time_since_epoch())
         + std::chrono::seconds(1);
@@ -45,7 +46,9 @@ void MoveReplayer::add(const SearchState& before, const Move& move)
         std::ranges::find(packets, sim::fingerprintOf(before.flights[move.index].message->packet),
                           sim::fingerprintOf);
     if (found == packets.end()) {
-        return; // the protocol has state that it does not describe; the finding will not repeat
+        // The protocol has state that it does not describe, so the finding will not be
+        // reproducible.
+        return;
     }
     auto packet = *found;
     if (move.kind == Move::Kind::Lose) {

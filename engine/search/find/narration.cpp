@@ -18,13 +18,15 @@
 namespace lightcone::search::find {
 namespace {
 
-/// What is true right after a line.
+/// The state of the run just after a line.
 struct StateAfterLine : faults::actions::StateAfterAct
 {
-    std::string changesText{}; ///< the new leaders before the line, or else the changes of roles
+    /// The text about new leaders before the line, or about role changes if the protocol has no
+    /// leaders.
+    std::string changesText{};
 };
 
-/// The nodes' roles during a run.
+/// Tracks the nodes' roles during a run.
 class RoleTracker
 {
 public:
@@ -51,7 +53,7 @@ public:
         }
     }
 
-    /// What has changed since the last call: "p1 is prepared now. ".
+    /// Returns the role changes since the last call as text, such as "p1 is prepared now. ".
     std::string takeChangesText()
     {
         std::string text;
@@ -71,7 +73,7 @@ private:
     std::map<NodeId, std::string> m_reported;
 };
 
-/// The leaders of a run, as its episodes know them.
+/// Tracks the leaders of a run, using its episodes.
 class LeaderTracker
 {
 public:
@@ -81,8 +83,8 @@ public:
     {
     }
 
-    /// Who has come to lead since the last call: "n3 is elected. It leads in term 2. ". Nothing if
-    /// the protocol has no leaders.
+    /// Returns the new leaders since the last call as text, such as "n3 is elected. It leads in
+    /// term 2. ". Returns nullopt if the protocol has no leaders.
     std::optional<std::string> upTo(EventId last, Instant now)
     {
         m_finder.grow(std::min(last, EventId(m_trace.size())));
@@ -207,11 +209,11 @@ std::string narratedScenario(const ScenarioDraft& scenarioDraft, const Symptom& 
             sentence = fmt::format("This violates {}: {}.", violation.what, violation.details);
         }
         if (!sentence.empty()) {
-            // At the time of the act, so that nothing is told before it happens.
+            // Give the `say` line the act's time, so that nothing is narrated before it happens.
             const scenario::parser::Say say{after[i].changesText + sentence};
             text += toText(scenario::parser::Line{{}, 1, line.when, say}) + "\n";
             if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::After) {
-                line.when.reset(); // The sentence has waited already.
+                line.when.reset(); // The `say` line already has this delay.
             }
         }
         text += toText(line) + "\n";

@@ -28,15 +28,15 @@ constexpr std::size_t maxReproducedRequests = 200;
 constexpr std::size_t maxReproducedFaults = 200;
 constexpr Duration longestPause = 2s;
 
-/// Each seed gives other leaders and other delays.
+/// The number of seeds to try. Each seed gives different leaders and delays.
 constexpr std::uint64_t seedsToReenact = 64;
 
-/// The limit of the search that follows if no seed fails.
+/// The step limit of the random search that follows if no seed reproduces the failure.
 constexpr std::uint64_t stepsToReenact = 10'000'000;
 
 constexpr auto cancelledText = "the shrinking was cancelled";
 
-/// What a recorded run shows, and by which event.
+/// The failure that a recorded run shows, and the event by which it has occurred.
 struct RecordedSymptom
 {
     Symptom violation;
@@ -88,13 +88,14 @@ public:
         }
     }
 
-    /// In their order, with long pauses shortened.
+    /// Returns the acts in order, with long pauses shortened.
     std::vector<TimedAct> acts()
     {
         std::vector<EventId> ids;
         std::ranges::merge(m_faults, m_requests, std::back_inserter(ids));
         std::vector<TimedAct> acts;
-        Instant at(longestPause / 2); // Real nodes ran before anybody watched them.
+        // Leave time to start up, because real nodes were already running when the recording began.
+        Instant at(longestPause / 2);
         Instant before{};
         for (const auto id : ids) {
             const auto& event = m_trace[id];
@@ -121,8 +122,9 @@ private:
         }
     }
 
-    /// Empty if the event is no fault. Crashes and pauses count by their own events, because real
-    /// nodes also have them without an act.
+    /// Returns the scenario line for a fault event; empty for other events. Crashes and pauses are
+    /// taken from their own events instead of Act events, because real nodes also crash and pause
+    /// without an act.
     [[nodiscard]] std::string faultOf(const trace::Event& event) const
     {
         const auto& about = m_trace.about();
@@ -211,7 +213,8 @@ ScenarioDraft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
     return scenarioDraft;
 }
 
-/// Adds random faults: the run may have had some that no event shows, such as a late message.
+/// Searches for the violation by adding random faults to the draft. The recorded run may have had
+/// faults that no event shows, such as a delayed message.
 std::optional<FailingScenario> searchNear(ScenarioDraft scenarioDraft, const Symptom& violation,
                                           const Progress& work)
 {

@@ -29,7 +29,8 @@ Value withoutSample(const node::Card& card, const node::RequestCard& request)
                               request.byDefault);
 }
 
-/// Whether the request has a text that may name something, such as a saga of the script.
+/// Returns true if the request has a text field that may name something, such as a saga of the
+/// script.
 bool hasName(const node::RequestCard& request)
 {
     return std::ranges::any_of(request.byDefault.shape()->fields, [](const auto& field) {
@@ -54,7 +55,7 @@ std::vector<Value> requestsOf(const scenario::parser::Load& load,
     return requests;
 }
 
-/// The requests of the scenario's `request` and `load` lines.
+/// Returns the requests of the scenario's `request` and `load` lines.
 std::vector<Value> requestsOf(const scenario::parser::Plan& plan)
 {
     std::vector<Value> requests;
@@ -71,7 +72,7 @@ std::vector<Value> requestsOf(const scenario::parser::Plan& plan)
     return requests;
 }
 
-/// The different samples for one kind of request.
+/// Returns the distinct samples for one kind of request.
 std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::parser::Plan& plan,
                              const std::vector<Value>& own)
 {
@@ -87,7 +88,7 @@ std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::p
         }
     };
     if (hasName(request)) {
-        add(plain); // This cluster may not know the sample's name.
+        add(plain); // The name in the sample may not exist in this cluster.
     }
     std::ranges::for_each(own, add);
     return samples;
@@ -113,7 +114,8 @@ std::string mixFor(const scenario::parser::Plan& plan)
     std::string mix;
     for (const auto& request : plan.protocol->card().requests) {
         if (mix.empty()) {
-            // This cluster may not know the sample's name. In braces, a request has its defaults.
+            // The name in the sample may not exist in this cluster. So put the request in braces,
+            // which gives it its default values.
             const bool plain = hasName(request)
                 && scenario::parser::requestOf(scenario::parser::SourceText{request.name}, plan);
             mix = (plain ? "{" + request.name + "}" : request.name) + ":1";
@@ -124,7 +126,7 @@ std::string mixFor(const scenario::parser::Plan& plan)
     return mix;
 }
 
-/// Changes one sample.
+/// Creates a random variation of a sample request.
 class RequestGenerator::SampleMutator
 {
 public:

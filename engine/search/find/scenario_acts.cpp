@@ -20,7 +20,8 @@ namespace {
 using scenario::interpreter::statementOf;
 using LineIs = scenario::interpreter::LineState::Status;
 
-/// The messages that lines name by the number of their event. In a search that number differs.
+/// Returns a map with an empty entry for each message that a line names by its event number. These
+/// messages need names, because event numbers differ between the runs of a search.
 std::map<EventId, std::string> numberedMessagesOf(const scenario::parser::Plan& plan)
 {
     std::map<EventId, std::string> messages;
@@ -35,7 +36,8 @@ std::map<EventId, std::string> numberedMessagesOf(const scenario::parser::Plan& 
     return messages;
 }
 
-/// "drop Vote from n2 to n1 number 1" for "drop #17".
+/// Replaces an event number by the message's name. For example, "drop #17" becomes "drop Vote from
+/// n2 to n1 number 1".
 std::string withNumberReplaced(std::string text, const std::map<EventId, std::string>& names)
 {
     const auto act = names.empty() ? std::nullopt : faults::actions::parseAct(text);
@@ -49,7 +51,8 @@ std::string withNumberReplaced(std::string text, const std::map<EventId, std::st
     return text;
 }
 
-/// `indices` has the index in ScenarioActs::acts of each Act event.
+/// Returns the faults that select their nodes by role or query, with their repairs. `indices` maps
+/// each Act event to its index in ScenarioActs::acts.
 std::map<std::size_t, MovingFault> movingFaultsIn(const trace::Trace& trace,
                                                   const std::map<EventId, std::size_t>& indices)
 {
@@ -172,14 +175,15 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan,
                     {clock.timeAfter(*trace, EventId(id.value - 1), event.at, previousAct),
                      withNumberReplaced(trace::textOf(event), names)});
                 previousAct = run.last();
-                break; // The other events are its consequences.
+                break; // The remaining events are effects of this act.
             }
         }
     }
     if (options.findsMovingFaults) {
         past.movingFaults = movingFaultsIn(*trace, indices);
     }
-    // The end lies behind the last act, so that a search without time to settle still has it.
+    // The end must not precede the last act, so that a search without settling time still performs
+    // that act.
     past.end = past.acts.empty() ? run.now() : std::max(run.now(), past.acts.back().at);
     past.unreached = unreachedLineOf(run);
     return past;

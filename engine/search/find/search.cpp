@@ -20,24 +20,26 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-/// All runs of a round use the same seed and only the results of earlier rounds. So it does not
-/// matter which of them run in parallel.
+/// All runs of a round use the same seed, and see only the results of earlier rounds. So the
+/// results do not depend on which runs execute in parallel.
 constexpr std::size_t runsInRound = 64;
 
-/// Rounds share a seed, because making its loads takes as long as several runs.
+/// The number of rounds that share a seed. Creating the loads for a seed takes as long as several
+/// runs.
 constexpr std::uint64_t roundsOfSeed = 4;
 
 /// The maximum number of snapshots from which later runs can continue.
 constexpr std::size_t maxSnapshots = 256;
 
-/// One of so many runs holds messages across an election, if the protocol has elections. Another
-/// one replaces a disk during an election, if the budget allows that.
+/// One run in this many holds messages across an election, if the protocol has elections. Another
+/// run in this many replaces a disk during an election, if the budget allows that.
 constexpr std::size_t runsPerElection = 8;
 
-/// The automatic search begins its systematic part after so many random steps.
+/// The automatic search begins its systematic part after this many random steps.
 constexpr std::uint64_t randomFirst = 500'000;
 
-/// A systematic search stops when less memory is left. Its table doubles when it grows.
+/// Returns true if a systematic search must stop for lack of memory. The required reserve grows
+/// with the states, because the state table doubles when it grows.
 bool lacksMemory(std::uint64_t states)
 {
     constexpr std::uint64_t maxStates = 4'000'000'000;
@@ -46,7 +48,7 @@ bool lacksMemory(std::uint64_t states)
     return states > maxStates || (left && *left < reserve + 24 * states);
 }
 
-/// Whether the whole space may be small enough.
+/// Returns true if the budget is so small that a search of all states may be feasible.
 bool isSmall(const FaultBudget& budget)
 {
     std::uint64_t sum = 0;
@@ -56,7 +58,7 @@ bool isSmall(const FaultBudget& budget)
     return sum <= 4;
 }
 
-/// The scenario that repeats a run.
+/// Returns the scenario that reproduces a run.
 ScenarioDraft draftOf(const SearchContext& context, const WalkResult& run)
 {
     ScenarioDraft scenarioDraft;
@@ -79,7 +81,7 @@ ScenarioDraft draftOf(const SearchContext& context, const WalkResult& run)
     return scenarioDraft;
 }
 
-/// The scenario alone, with this seed, as a run of a search.
+/// Runs the scenario with this seed as the search would, but without added acts.
 WalkResult undisturbedRun(const SearchContext& context, std::uint64_t seed)
 {
     const std::unordered_set<std::uint64_t> none;
@@ -87,7 +89,8 @@ WalkResult undisturbedRun(const SearchContext& context, std::uint64_t seed)
     return RandomWalk(context, std::move(start), Dice(), none).run(RandomWalk::Kind::Undisturbed);
 }
 
-/// The scenario with a first line that fails when the question holds.
+/// Returns the plan with `line` inserted as its first statement. That line fails when the query
+/// holds.
 Result<scenario::parser::PlanPtr> watchingFor(const std::string& line,
                                               const scenario::parser::Plan& plan)
 {
@@ -114,7 +117,8 @@ public:
     {
     }
 
-    /// Judges the scenario with nothing added, so that no search denies what a plain run shows.
+    /// Checks the scenario without added acts, so that the search cannot miss a failure that a
+    /// plain run shows.
     Result<void> checkAsWritten(const SearchContext& written)
     {
         if (written.within != Duration::zero() || written.anomaly != Anomaly::None) {
@@ -142,7 +146,7 @@ public:
             }
         }
         bool mayExplore = m_goal.strategy == Strategy::Automatic;
-        // The first round begins even if judging the written scenario has used up the time.
+        // The first round runs even if checking the written scenario has used up the time limit.
         bool isFirst = !isStopped();
         for (std::uint64_t round = 0; (isFirst || !isOver()) && (m_exploration || !systematic);
              isFirst = false) {
@@ -289,7 +293,8 @@ private:
                         part(elapsed().count(), m_goal.time.count()));
     }
 
-    /// Whether the runs so far are enough. The answer does not depend on the time.
+    /// Returns true if the search has enough findings or has reached its step limit. The result
+    /// does not depend on the wall clock.
     [[nodiscard]] bool isDone() const
     {
         return hasEnough() || (m_goal.steps != 0 && m_findings.steps >= m_goal.steps);
@@ -302,7 +307,8 @@ private:
         return isStopped() || (m_goal.time != Duration::zero() && elapsed() >= m_goal.time);
     }
 
-    /// The runs of one round, on all threads. If the search ends meanwhile, the last are missing.
+    /// Executes the runs of one round on all threads. If the search ends during the round, the last
+    /// results are missing.
     std::vector<std::optional<WalkResult>> walk(std::uint64_t round)
     {
         if (round % roundsOfSeed == 0) {
@@ -370,7 +376,8 @@ private:
             return;
         }
         add(asWritten, [&] {
-            // If the seed alone keeps the run from recovering, the added acts explain nothing.
+            // If the run fails to recover with this seed even without added acts, report that plain
+            // run. The added acts are then not the cause.
             const auto plain = result.violation->afterRepairs && !asWritten
                 ? undisturbedRun(context, result.seed)
                 : WalkResult{};
@@ -439,7 +446,8 @@ Result<Findings> search(const scenario::parser::PlanPtr& plan, const SearchGoal&
     const auto checked = searcher.checkAsWritten(*written);
     auto findings = checked ? searcher.run() : checked.error();
     if (findings) {
-        // Nothing was added if the scenario as written ended the search.
+        // If the written scenario already failed, the search did not run, so report no added
+        // requirements.
         const bool searched = findings->steps > 0 || findings->list.empty();
         findings->needs = searched ? whole->needs : BugRequirements{whole->needs.mistake};
         findings->budget = whole->goal.budget;

@@ -40,7 +40,8 @@ public:
     {
     }
 
-    /// Begins with this draft, and finds out why it fails. Returns whether it does.
+    /// Starts from this draft, and determines why it fails. Returns false if the draft does not
+    /// fail.
     bool begin(ScenarioDraft scenarioDraft)
     {
         for (std::size_t i = 0; i < scenarioDraft.lines.size(); ++i) {
@@ -55,8 +56,8 @@ public:
 
     [[nodiscard]] bool knowsReason() const { return m_reason->isKnown(); }
 
-    /// Returns whether the draft reproduces the breach. If so, the draft becomes the best one.
-    /// Lines that can no longer be executed and lines after the breach are removed.
+    /// Returns true if the draft reproduces the violation, and then makes it the best draft.
+    /// Removes the lines that can no longer be executed and the lines after the violation.
     bool accept(ScenarioDraft scenarioDraft)
     {
         if (m_attempts >= m_maxAttempts || m_work.cancelled()
@@ -105,7 +106,8 @@ public:
     [[nodiscard]] const Symptom& violation() const { return m_violation; }
 
 private:
-    /// Leaves out what comes after the breach. A last line that lets time pass is still needed.
+    /// Removes the lines after the violation. A final `stop` stays, because it lets time pass until
+    /// the violation.
     static void dropUnreached(ScenarioDraft& scenarioDraft, std::size_t reached)
     {
         const auto waits = reached < scenarioDraft.lines.size()
@@ -115,7 +117,8 @@ private:
                                   scenarioDraft.lines.end() - (waits ? 1 : 0));
     }
 
-    /// Removes groups of that many lines. Returns whether any could go.
+    /// Tries to remove each group of `size` consecutive lines. Returns true if any group was
+    /// removed.
     bool removeLinesOf(std::size_t size)
     {
         bool any = false;
@@ -175,8 +178,8 @@ private:
         }
     }
 
-    /// How many members the cluster has with this value of a parameter; nothing if the protocol
-    /// rejects the value.
+    /// Returns the number of members that the cluster has with this parameter value, or nullopt if
+    /// the protocol rejects the value.
     [[nodiscard]] std::optional<std::size_t> membersWith(const std::string& key,
                                                          std::uint64_t value) const
     {
@@ -186,7 +189,8 @@ private:
         return plan ? std::optional((*plan)->setup->members.size()) : std::nullopt;
     }
 
-    /// Tries fewer nodes, each with a few seeds, because everything happens differently then.
+    /// Tries clusters with fewer nodes. Each size is tried with several seeds, because a different
+    /// size changes the whole run.
     void useSmallerClusters()
     {
         constexpr std::uint64_t seeds = 12;
@@ -232,7 +236,8 @@ private:
             }
             const auto earliest = i > 0 ? timeOf(m_best.lines[i - 1]).value_or(0s) : Duration{};
             const auto next = i + 1 < m_best.lines.size() ? timeOf(m_best.lines[i + 1]) : time;
-            // An earlier look would show a cluster that has had less time to react.
+            // Never move an immediate `expect` to an earlier time, because the cluster would have
+            // had less time to react.
             const auto* expect = std::get_if<scenario::parser::Expect>(&m_best.lines[i].statement);
             const bool looks =
                 expect != nullptr && expect->kind == scenario::parser::Expect::Kind::Now;
@@ -250,7 +255,8 @@ private:
         }
     }
 
-    /// A systematic search delivers messages in no time. Gaps make them visible on the timeline.
+    /// Tries to put a gap before each act on a message. A systematic search delivers messages
+    /// instantly, and the gaps make the deliveries visible on the timeline.
     bool spreadDeliveries(Duration gap)
     {
         auto next = m_best;
@@ -272,7 +278,7 @@ private:
         });
     }
 
-    /// Lets the run end at a round time after the breach.
+    /// Moves the final `stop` to a round time shortly after the violation.
     void endSoon()
     {
         if (m_best.lines.empty()
@@ -287,7 +293,8 @@ private:
         }
     }
 
-    /// Moves a last line that shows an anomaly to the first round time at which it does.
+    /// Moves the final line, which checks for an anomaly, to an earlier round time at which the
+    /// anomaly already shows.
     void moveCheckEarlier()
     {
         const auto count = m_best.lines.size();
@@ -317,7 +324,7 @@ private:
     scenario::parser::PlanPtr m_plan;
 };
 
-/// "put x 1" for "put key=x value=1", where both mean the same.
+/// Shortens requests such as "put key=x value=1" to "put x 1", if both forms mean the same.
 void usePositionalArguments(ScenarioDraft& scenarioDraft, const scenario::parser::Plan& plan)
 {
     for (auto& line : scenarioDraft.lines) {
@@ -343,7 +350,8 @@ void usePositionalArguments(ScenarioDraft& scenarioDraft, const scenario::parser
     }
 }
 
-/// Nothing if the scenario does not show the breach.
+/// Runs the scenario text, and returns it with its violation. Returns nullopt if the run does not
+/// show the requested violation.
 std::optional<FailingScenario> lessonOf(const std::string& text, const Symptom& requested)
 {
     const auto plan = planOfText(text);
@@ -352,8 +360,8 @@ std::optional<FailingScenario> lessonOf(const std::string& text, const Symptom& 
                                                     : std::nullopt;
 }
 
-/// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
-/// it began.
+/// Returns a draft with the scenario's acts at fixed times, without waits and narration. The
+/// failing line `failed` starts at the same time as in the original run.
 std::optional<ScenarioDraft> flatDraftOf(const scenario::parser::PlanPtr& plan,
                                          const Symptom& violation,
                                          std::optional<std::size_t> failed)
@@ -429,7 +437,7 @@ Result<FailingScenario> shrink(const scenario::parser::PlanPtr& plan, const Prog
             return shrink(plan, trial, work);
         }
     }
-    // A protocol need not promise linearizability, nor to keep each write.
+    // Shrink anomalies last, because a protocol need not promise linearizability or durability.
     for (const auto line : {expectsLinearizable, expectsNoWriteLost}) {
         const Symptom anomaly{std::string(line), false};
         const auto flat = requireCheckable(anomaly.anomaly(), *plan)

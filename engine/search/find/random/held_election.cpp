@@ -11,10 +11,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The most that a held message is late, as for any late message.
+/// The maximum delay of a held message. Other delayed messages have the same limit.
 constexpr Duration longestHold = 2s;
 
-/// How long a stage waits for its step.
+/// The maximum time for which a stage waits for the step that it expects.
 constexpr Duration stageTimeout = 600ms;
 
 const describe::Shape* rolesOf(const node::Card& card)
@@ -151,7 +151,8 @@ HeldElectionTactic::Move HeldElectionTactic::next(const sim::Simulation& world, 
     return {};
 }
 
-/// Cuts off the leader, with as many others as still leave a majority, or alone.
+/// Cuts off the leader, either alone or with as many other nodes as still leaves a majority on the
+/// other side.
 HeldElectionTactic::Move HeldElectionTactic::depose(const sim::Simulation& world, FaultBudget& left,
                                                     Dice& dice)
 {
@@ -190,7 +191,8 @@ HeldElectionTactic::Move HeldElectionTactic::depose(const sim::Simulation& world
     return {sim::Partition{{m_minority, rest}}, {}, stageTimeout};
 }
 
-/// Holds one message of the first step, so that the other receivers answer, and all of later ones.
+/// Holds back messages of the node that changed its role. Of the first such step, only one message
+/// is held, so that the other receivers respond. Of later steps, all messages are held.
 HeldElectionTactic::Move HeldElectionTactic::hold(const sim::Simulation& world, FaultBudget& left,
                                                   Dice& dice)
 {
@@ -235,7 +237,7 @@ HeldElectionTactic::Move HeldElectionTactic::holdBack(const sim::Packet& packet,
             "delay " + nameInScenario(packet, world) + " " + toScenarioText(longestHold)};
 }
 
-/// The node that misses a message of the election hears the old leader again.
+/// Usually heals the link between the old leader and the node whose election message is held.
 HeldElectionTactic::Move HeldElectionTactic::reconnectOldLeader(Dice& dice)
 {
     if (!m_receiver || dice.chance(0.25)) {
@@ -247,7 +249,7 @@ HeldElectionTactic::Move HeldElectionTactic::reconnectOldLeader(Dice& dice)
     return {sim::Heal{m_leader, m_receiver}, {}, stageTimeout};
 }
 
-/// Without this cut, the old leader soon learns of the election.
+/// Usually cuts the healed link again. Otherwise the old leader soon learns of the election.
 HeldElectionTactic::Move HeldElectionTactic::cutAgain(FaultBudget& left, Dice& dice)
 {
     const auto receiver = std::exchange(m_receiver, {});
@@ -270,7 +272,8 @@ HeldElectionTactic::Move HeldElectionTactic::release(const sim::Simulation& worl
     return deliveryOf(message, world, (m_held.empty() ? 0 : 1 + dice.below(15)) * 1ms);
 }
 
-/// Each request has another client, because the one before may still wait.
+/// Sends a read or a write to the node. Each request uses the next client, because the previous
+/// client may still be waiting for a response.
 HeldElectionTactic::Move HeldElectionTactic::sendRequest(NodeId node, bool reads,
                                                          const sim::Simulation& world,
                                                          FaultBudget& left, Dice& dice)

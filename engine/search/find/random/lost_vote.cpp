@@ -133,7 +133,8 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::Simulation&
     return Move{sim::Pause{m_candidate}};
 }
 
-/// Each write has another client, because the one before may still wait.
+/// Sends a write to the node. Each write uses another client, because the previous client may still
+/// be waiting for a response.
 LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::Simulation& world,
                                            FaultBudget& left, Dice& dice) const
 {

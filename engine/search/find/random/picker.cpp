@@ -34,7 +34,7 @@ enum class Kind : std::uint8_t {
     Replace,
     Save,
     Restore,
-    // Always possible:
+    // The following kinds are not switched off at random, as the faults above are:
     Restart,
     Start,
     Resume,
@@ -46,7 +46,7 @@ struct ActWeight
 {
     Kind kind;
     std::uint32_t weight;
-    std::uint32_t FaultBudget::*amount; ///< nullptr: free
+    std::uint32_t FaultBudget::*amount; ///< the budget that the act uses; nullptr if none
 };
 
 constexpr std::array weights{
@@ -91,7 +91,8 @@ const ActWeight& chooseKind(const SwarmProfile& swarm, const FaultBudget& left, 
     return weights[chosen];
 }
 
-/// A scenario names both sides of a partition.
+/// Adds the remaining members as a second group, because a scenario line names both sides of a
+/// partition.
 sim::Action withOtherSide(sim::Partition partition, const sim::Simulation& world)
 {
     std::vector<NodeId> rest;
@@ -107,7 +108,7 @@ sim::Action withOtherSide(sim::Partition partition, const sim::Simulation& world
     return partition;
 }
 
-/// Makes one act.
+/// Creates one random act.
 class ActFactory
 {
 public:
@@ -165,7 +166,8 @@ public:
         return sim::ChangeLink{from, to, trace::Direction::Both, change};
     }
 
-    /// Each direction between two nodes is a connection. It closes at most `most`.
+    /// Returns a random act that closes at most `maximum` connections. Each direction between two
+    /// nodes counts as one connection.
     std::optional<sim::CloseConnection> close(std::uint32_t maximum)
     {
         const auto from = anyMember();
@@ -186,7 +188,7 @@ public:
             * (close.direction == trace::Direction::Both ? 2 : 1);
     }
 
-    /// A rule for the next few messages, at most `most`.
+    /// Returns a random rule that applies to the next few matching messages, at most `maximum`.
     sim::AddRule rule(sim::RuleAction action, std::uint32_t maximum, const RecentFlows& traffic)
     {
         sim::Rule rule;
@@ -260,7 +262,7 @@ private:
         return m_world.setup()->members;
     }
 
-    /// The name of a message between nodes, sometimes of an answer to clients.
+    /// Returns the name of a random message type between nodes, or sometimes of a reply to clients.
     std::string anyMessage()
     {
         const auto& card = m_world.protocol().card();
@@ -302,15 +304,17 @@ SwarmProfile ActPicker::randomProfile(Dice& dice) const
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const auto kind = weights[i].kind;
         if (kind >= Kind::Narrow && kind <= Kind::Restore) {
-            used[i] = true; // No dice, so that searches without them keep their runs.
+            // Draw no random number here, so that searches without these faults keep the same runs.
+            used[i] = true;
             continue;
         }
         const bool always = kind == Kind::Request || kind >= Kind::Restart;
-        // Most runs that aim keep their budget for that, and let their cuts last.
+        // Most runs with aimed faults save their budget for those faults, and do not heal their
+        // cuts.
         const bool rare = swarm.usesTrigger && (kind == Kind::Heal || !always);
         used[i] = rare ? dice.chance(0.15) : always || dice.chance(0.6);
     }
-    used.front() = !swarm.usesTrigger || dice.chance(0.5); // requests at random times
+    used.front() = !swarm.usesTrigger || dice.chance(0.5); // enables untargeted requests
     const double variety = dice.chance(0.5) ? 0.5 : 0.15;
     for (std::size_t kind = 0; kind < m_requests.size(); ++kind) {
         if (dice.chance(variety)) {
@@ -323,7 +327,7 @@ SwarmProfile ActPicker::randomProfile(Dice& dice) const
     constexpr std::array gaps{5ms, 20ms, 60ms, 150ms};
     swarm.gap = gaps[dice.below(gaps.size())];
     used.front() = used.front() && !swarm.requests.empty();
-    const bool reboots = dice.chance(0.4); // Crashed nodes come back at once.
+    const bool reboots = dice.chance(0.4); // Crashed nodes restart quickly.
     swarm.weights.reserve(weights.size());
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const auto hurry = reboots && weights[i].kind == Kind::Restart ? 6U : 1U;
@@ -473,7 +477,7 @@ std::vector<faults::actions::Act> repairsFor(const sim::Simulation& world, Repai
             repairs.push_back(sim::toAct(action, ledger.layout().names));
         }
     };
-    // One act for all links keeps a found scenario short.
+    // Repair all links with a single act, which keeps the resulting scenario short.
     addIfNeeded(sim::HealAll{});
     addIfNeeded(sim::ResetNetwork{});
     addIfNeeded(sim::ClearRules{});
@@ -491,7 +495,8 @@ std::vector<faults::actions::Act> repairsFor(const sim::Simulation& world, Repai
         if (world.conditionOf(member.id).clockRate != 1) {
             addIfNeeded(sim::SetClock{member.id, std::nullopt, 1.0});
         }
-        // The state decides, because a node also crashes without an act when its disk is full.
+        // Check the node's state instead of the ledger, because a full disk crashes a node without
+        // an act.
         const auto life = world.lifeOf(member.id);
         if (life == Life::Paused) {
             addIfNeeded(sim::Resume{member.id});

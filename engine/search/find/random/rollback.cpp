@@ -7,7 +7,8 @@ namespace lightcone::search::find {
 
 namespace {
 
-/// The share of the pauses in which a cluster finds a leader. A write gets one.
+/// The relative length of a pause in which the cluster elects a leader. For comparison, the pause
+/// after a write has length 2.
 constexpr std::int64_t electionShare = 20;
 
 } // namespace
@@ -27,7 +28,8 @@ DiskRollbackTactic::DiskRollbackTactic(const sim::Simulation& world,
     }
     addWrites(1);
     wait(electionShare);
-    // It misses what the copies will lack, so it accepts them.
+    // The unaware node is absent during the writes that the backups will lack. So it cannot detect
+    // the rollback, and accepts the restored nodes.
     NodeId unaware;
     if (others.size() > 1 && dice.chance(0.6)) {
         std::swap(others[dice.below(others.size())], others.back());
@@ -98,7 +100,8 @@ DiskRollbackTactic::Move DiskRollbackTactic::next(const sim::Simulation& world, 
     }
     const auto kind = m_requests->firstKind(false);
     if (auto* request = std::get_if<sim::Request>(&action); request != nullptr && kind) {
-        // Each write has another client, because the one before may still wait.
+        // Each write uses another client, because the previous client may still be waiting for a
+        // response.
         request->client = clientId(left.requests % world.settings().clients + 1);
         request->body = m_requests->body(*kind, left.requests, dice);
     }

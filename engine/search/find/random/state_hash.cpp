@@ -26,7 +26,8 @@ std::uint64_t hashOf(const std::string& text)
     return hash;
 }
 
-/// Counts the smaller values. The minimum is frequent and needs no counting.
+/// Returns the number of values below `value`. The minimum is frequent, and its rank needs no
+/// counting.
 template <class Values>
 std::int64_t rankOf(std::int64_t value, const Values& values, std::int64_t minimum)
 {

@@ -45,7 +45,8 @@ std::string lineOf(const sim::Action& action, const scenario::parser::Plan& plan
     return sim::toLine(action, plan.about.names(), plan.protocol->card().timers);
 }
 
-/// The scenario's acts with another seed; nothing if it does not do the same acts in time.
+/// Returns the scenario's acts with their times under another seed. Returns nullopt if that run
+/// does not perform the same acts before the end of the search.
 std::optional<ScenarioActs> pastWith(const scenario::parser::PlanPtr& seeded,
                                      const SearchContext& context)
 {
@@ -64,7 +65,8 @@ std::optional<ScenarioActs> pastWith(const scenario::parser::PlanPtr& seeded,
     return same ? std::optional(std::move(*past)) : std::nullopt;
 }
 
-/// These are judged by the history, and no invariant counts for them.
+/// Returns true for the anomalies that are checked on the history of client operations. No
+/// invariant detects them.
 bool needsTrace(Anomaly anomaly)
 {
     return anomaly == Anomaly::NotLinearizable || anomaly == Anomaly::ErasedWrite;
@@ -104,7 +106,7 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
         && std::ranges::none_of(plan->lines, savesADisk)) {
         return fail("expected restored disks in the budget, or a scenario that saves a disk");
     }
-    // A load has more requests than a person who limits them has allowed.
+    // Add no load if the user has limited the requests, because a load would exceed that limit.
     const bool mayLoad = std::ranges::count(goal.explicitBudgets, "requests") == 0;
     std::optional<analysis::query::Query> question;
     if (!goal.question.empty()) {
@@ -236,7 +238,8 @@ WalkResult RandomWalk::run(Kind kind)
                                : performRandomAct(swarm);
         }
     }
-    // Without time to settle, the last acts are at the very end.
+    // If the search has no settling time, the scenario's last acts are due exactly at the end of
+    // the run.
     while (!found && !m_result.violation && m_state.next < own.size()
            && own[m_state.next] <= m_state.world.instant()) {
         found = performScenarioAct();
@@ -257,7 +260,7 @@ std::optional<WalkResult> RandomWalk::runUntil(Instant until)
     bool found = checkLastStep();
     while (!found && m_state.world.instant() < until) {
         const auto next = m_state.next < own.size() ? std::min(own[m_state.next].at, until) : until;
-        m_result.steps = 0; // the scenario has run before, so it needs no limit
+        m_result.steps = 0; // the scenario has already run once, so it needs no step limit
         found = passTime(next)
             || (m_result.steps < maxStepsPerRun && next < until && performScenarioAct());
     }
@@ -295,7 +298,8 @@ bool RandomWalk::performRandomAct(const SwarmProfile& swarm)
     m_nextAct = nextActTime(swarm.gap);
     std::optional<sim::Action> action;
     if (m_target && m_dice.chance(swarm.aimedRequest)) {
-        // The fault follows while the node works on this request.
+        // Send a request to the target first, so that the fault hits while the node handles the
+        // request.
         action = picker.requestTo(m_target, m_state.world, swarm, m_state.remainingBudget, m_dice);
         m_nextAct = m_dice.chance(0.5) ? m_state.world.instant() : nextActTime(10ms);
     } else if (m_target) {
@@ -336,7 +340,8 @@ bool RandomWalk::followTactic(std::optional<Tactic>& tactic, const SwarmProfile&
     return false;
 }
 
-/// Makes the repairs. The run is a finding if the question does not hold in time.
+/// Repairs the faults and waits for recovery. The run is a finding if the query does not hold
+/// before the deadline.
 void RandomWalk::awaitRecovery()
 {
     m_trigger.reset();
@@ -373,15 +378,15 @@ bool RandomWalk::perform(const sim::Action& action)
     return checkLastStep();
 }
 
-/// The time of the next act. Whole milliseconds are easy to read.
+/// Returns a random time for the next act, rounded up to whole milliseconds for readability.
 Instant RandomWalk::nextActTime(Duration gap)
 {
     return std::chrono::ceil<std::chrono::milliseconds>(m_state.world.instant()
                                                         + m_dice.exponential(gap));
 }
 
-/// Executes everything that is due before that instant and the next act. An act at that instant
-/// precedes the events at that instant, as in a scenario.
+/// Executes all events that are due before both `until` and the next act. As in a scenario, an act
+/// precedes the events of the same instant. Returns true if a step produces a finding.
 bool RandomWalk::passTime(Instant until)
 {
     for (auto due = m_state.world.nextDue(); due && *due < std::min(until, m_nextAct);
@@ -428,9 +433,9 @@ std::string RandomWalk::scenarioText(std::size_t place) const
                                                : m_context.past.acts[place].text;
 }
 
-/// Directs the repairs of a fault to the nodes that the fault is about to hit. A repair keeps its
-/// verb, so it also ends the search's own faults on those nodes. That only shortens random faults,
-/// and sparing them would change the released findings.
+/// Redirects the repairs of a scenario's fault to the nodes that the fault is about to hit. A
+/// repair keeps its verb, so it also ends the search's own faults on those nodes. This only
+/// shortens random faults, and avoiding it would change the findings of released versions.
 void RandomWalk::moveRepairsOf(const faults::actions::Act& act, const MovingFault& fault)
 {
     const auto hit =
@@ -457,7 +462,8 @@ void RandomWalk::beginLoad()
     }
 }
 
-/// An act that is impossible now is left out.
+/// Performs the act, or skips it if it is impossible now. Returns true if the act produces a
+/// finding.
 bool RandomWalk::perform(const sim::Action& action, const std::string& text)
 {
     if (!m_state.world.apply(action, text, m_trace.get())) {
@@ -488,7 +494,7 @@ void RandomWalk::detectAnomaly()
         m_result.violation =
             Symptom{std::string(line), false, std::move(verdict.text), m_state.world.instant()};
     } else if (m_context.anomaly != Anomaly::NotLinearizable) {
-        m_result.problem = whyUnknown; // It is the same in each run.
+        m_result.problem = whyUnknown; // The reason is the same in every run.
     } else {
         m_result.isUnchecked = !whyUnknown.empty();
     }

@@ -13,8 +13,8 @@ constexpr std::size_t statesInJob = 64;
 constexpr std::size_t statesInBatch = 4096;
 constexpr std::size_t recentHashes = std::size_t{1} << 15;
 
-/// Up to so many waiting states the search goes breadth first, which finds the shortest runs.
-/// Beyond it goes depth first, which lets fewer wait.
+/// The search is breadth-first, which finds the shortest runs, while at most this many states are
+/// waiting. Above this limit it is depth-first, which keeps fewer states waiting.
 constexpr std::size_t widestFront = 50'000;
 
 constexpr std::size_t partsBetweenSweeps = 100'000;
@@ -45,7 +45,8 @@ std::vector<WalkResult> Exploration::advance()
     std::vector<JobResult> yields((batch.size() + statesInJob - 1) / statesInJob);
     m_pool.run(yields.size(), [&](std::size_t job, unsigned thread) {
         auto& worker = *m_workers[thread];
-        JobResult yield; // not in the vector, whose cache lines other threads write
+        // Use a local result, because other threads write to the same cache lines of `yields`.
+        JobResult yield;
         for (auto i = job * statesInJob; i < std::min(batch.size(), (job + 1) * statesInJob); ++i) {
             expand(*batch[i], worker, yield);
             if (worker.spare.size() < statesInBatch) {
@@ -146,7 +147,7 @@ WalkResult Exploration::replayPath(ParentEdge last)
     for (; !edges.empty(); edges.pop_back()) {
         collectMoves(state, moves);
         if (edges.back().move >= moves.size()) {
-            break; // the protocol has state that it does not describe
+            break; // the replay diverged: the protocol has state that it does not describe
         }
         script.add(state, moves[edges.back().move]);
         stepper.applyMove(SearchState(state), moves[edges.back().move], state);

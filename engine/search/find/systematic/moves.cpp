@@ -113,7 +113,8 @@ void reduceMoves(const StateSpace& space, const SearchState& state, std::vector<
         const auto turn = moves.front().slot;
         const bool othersCan = std::ranges::any_of(
             moves, [&](const Move& move) { return move.isStep() && move.slot != turn; });
-        // Another node can as well crash when it has its turn.
+        // Keep only the moves of the node whose turn it is. This includes crashes, because another
+        // node can equally well crash during its own turn.
         std::erase_if(moves, [&](const Move& move) {
             const bool crashes = move.kind == Move::Kind::Offered
                 && space.offered[move.index].cost == &FaultBudget::crashes;

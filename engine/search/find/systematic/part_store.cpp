@@ -16,7 +16,7 @@ const Kind* PartStore::internByHash(std::uint64_t hash, Value&& value)
     return static_cast<const Kind*>(part);
 }
 
-// Each kind of part has a number in its hash.
+// Each kind of part mixes a different number into its hash, so that the kinds do not collide.
 
 const SitePart* PartStore::intern(sim::DetachedNode site)
 {

@@ -10,13 +10,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Nothing for an action that concerns neither one site nor the cuts.
+/// Converts an action for the systematic search. Returns nullopt unless the action affects only one
+/// site (a node or a client) or only the cut links.
 std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::Simulation& world)
 {
     if (std::holds_alternative<sim::ReplaceDisk>(action)
         || std::holds_alternative<sim::SaveDisk>(action)
         || std::holds_alternative<sim::RestoreDisk>(action)) {
-        return std::nullopt; // The node then depends on the states of its peers.
+        return std::nullopt; // After these actions, the node depends on its peers' states.
     }
     const auto everyone = world.membersAndClients();
     const auto members = world.sights().size();
@@ -88,7 +89,7 @@ void offerFaults(StateSpace& space, const node::Member& member)
     offer(space, sim::SetDisk{id, disk}, &FaultBudget::forgetful);
 }
 
-/// Each partition that has one or two members on its smaller side.
+/// Offers each partition that has one or two members on its smaller side.
 void offerCuts(StateSpace& space, const std::vector<node::Member>& members)
 {
     for (std::size_t first = 0; first < members.size(); ++first) {
@@ -108,7 +109,7 @@ void offerCuts(StateSpace& space, const std::vector<node::Member>& members)
     }
 }
 
-/// Two requests of each kind.
+/// Offers two requests of each kind to each client.
 void offerRequests(StateSpace& space)
 {
     const auto& requests = space.context.picker.requests();
@@ -124,7 +125,8 @@ void offerRequests(StateSpace& space)
     }
 }
 
-/// What in the world needs the random search; empty if nothing does.
+/// Returns the feature of the simulation that only the random search supports; empty if there is
+/// none.
 std::string needOfChance(const sim::Simulation& world)
 {
     const auto places = world.membersAndClients().size();
@@ -191,7 +193,7 @@ Result<StateSpace> spaceOf(const SearchContext& context, const SearchGoal& goal)
         RunSnapshot(context,
                     std::make_shared<const SeedSetup>(context, context.plan->settings.seed)),
         Dice(), none);
-    // The members boot at instant 0.
+    // Run at least 1 us, because the members boot at time 0.
     auto early = walk.runUntil(std::max(context.from, Instant(1us)));
     StateSpace space{context, goal, walk.snapshot(), std::move(early)};
     if (space.earlyFailure) {

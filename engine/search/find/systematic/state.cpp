@@ -18,7 +18,7 @@ void SearchState::add(const InFlightMessage& flight)
 
 std::uint64_t SearchState::fingerprint() const
 {
-    // The processor works on several hashes at once.
+    // Use separate hashers, so that the CPU can compute them in parallel.
     Hasher nodes;
     Hasher network;
     Hasher times;

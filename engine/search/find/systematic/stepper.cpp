@@ -79,7 +79,7 @@ bool Stepper::applyMove(const SearchState& from, const Move& move, SearchState& 
         break;
     case Move::Kind::ScenarioAct:
         act(to, m_space.scenarioActs[to.ownActs++],
-            key); // it is left out if it has become impossible
+            key); // the act is skipped if it has become impossible
         break;
     case Move::Kind::Wait:
         to.waiting |= SlotMask{1} << move.slot;
@@ -189,7 +189,8 @@ void Stepper::updateSights(const SearchState& state)
     }
 }
 
-/// Returns whether any memory has changed.
+/// Passes the step to the invariants. Returns true if an invariant is violated or its memory has
+/// changed.
 bool Stepper::observe(SearchState& state, sim::Slot place, const SiteStep& step)
 {
     updateSights(state);

@@ -1,4 +1,5 @@
-/// The lines that are judged: expect, until, and questions that an event decides.
+/// Evaluates the lines that can pass or fail: `expect`, `until`, and questions that an event
+/// decides.
 #include "engine/language/plural.h"
 #include "engine/scenario/interpreter/interpreter.h"
 
@@ -15,7 +16,8 @@ LineQuery& Interpreter::queryOf(std::size_t line)
     return m_queries.try_emplace(line, m_lines[line]).first->second;
 }
 
-/// In real time a query may get its answer later, so a problem counts only when its line ends.
+/// Evaluates the line's query. In a real-time run, a query that cannot be evaluated now may succeed
+/// later, so an evaluation error counts only when the line ends.
 QueryResult Interpreter::evaluateQuery(std::size_t line, RunPort& port,
                                        std::optional<bool> explained)
 {
@@ -26,7 +28,7 @@ QueryResult Interpreter::evaluateQuery(std::size_t line, RunPort& port,
     return truth;
 }
 
-/// Why a line that waits has not ended.
+/// Returns the reason why a waiting line has not finished.
 Interpreter::FailureReason Interpreter::whyNotYet(std::size_t line, std::string what, RunPort& port)
 {
     if (const auto* until = statementOf<parser::Until>(m_lines[line]);
@@ -119,7 +121,8 @@ void Interpreter::handleDeadline(std::size_t line, RunPort& port)
     }
 }
 
-/// Records an expectation that has not failed. It has held only if something was examined.
+/// Records an expectation that has not failed. The event says "passed" only if something was
+/// examined, and otherwise "not checked".
 void Interpreter::concludeWithoutFailure(std::size_t line, std::uint64_t examined, RunPort& port)
 {
     const std::uint8_t detail = examined > 0 ? 1 : trace::notCheckedDetail;
@@ -128,7 +131,8 @@ void Interpreter::concludeWithoutFailure(std::size_t line, std::uint64_t examine
     m_states[line].examined = examined;
 }
 
-/// Records the result of an expectation. One that could not be judged fails the run too.
+/// Records the result of an expectation. An expectation that could not be evaluated also fails the
+/// run.
 void Interpreter::conclude(std::size_t line, bool held, const FailureReason& reason, RunPort& port)
 {
     const auto& planned = m_lines[line];
@@ -142,15 +146,16 @@ void Interpreter::conclude(std::size_t line, bool held, const FailureReason& rea
         : Verdict::notChecked(fmt::format("'{}' cannot be judged{}: {}", planned.text,
                                           port.timeSuffix(), reason.problem));
     verdict.values = reason.problem.empty() ? reason.values : "";
-    // A simulation finds the reason again when it is repeated.
+    // Only a real-time run stores the reason in the event. A simulation recomputes the reason when
+    // it is repeated.
     verdict.event = port.record(trace::Kind::Expect,
                                 m_options.realTime ? verdict.sentence() : planned.text, 0, {});
     m_states[line] = {LineState::Status::Failed, verdict.event};
     fail(planned, std::move(verdict));
 }
 
-/// The same for a line that asks another judge. A suspect verdict, and one that had nothing to
-/// examine, fail nothing.
+/// Records the verdict of an external checker, such as the linearizability checker. A suspect
+/// verdict, or a verdict with nothing to examine, causes only a warning.
 void Interpreter::conclude(std::size_t line, const Verdict& verdict, RunPort& port)
 {
     if (verdict.isViolated()) {
@@ -223,7 +228,7 @@ void Interpreter::decideQuestion(std::size_t line, EventId by, const FailureReas
     fail(m_lines[line], std::move(verdict));
 }
 
-/// Ends the wait for the events that decide questions, and returns the questions' lines.
+/// Stops watching for the events that decide questions, and returns the lines of those questions.
 std::vector<std::size_t> Interpreter::takeQuestions()
 {
     std::vector<std::size_t> lines;

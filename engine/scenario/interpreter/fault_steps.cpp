@@ -1,4 +1,5 @@
-/// The ends of faults with `for`, and the repetitions of faults with `every`.
+/// Schedules and executes the ends of faults with `for`, and the repetitions of faults with
+/// `every`.
 #include "engine/faults/actions/repair.h"
 #include "engine/scenario/interpreter/interpreter.h"
 #include "engine/scenario/interpreter/old_repairs.h"
@@ -32,7 +33,8 @@ parser::Act withHitNodes(parser::Act written, const sim::Action& action,
 
 } // namespace
 
-/// Call this right after the fault, because a role or a query may select another node later.
+/// Schedules the end of a fault with `for`. Call this right after the fault, because a role or a
+/// query may select another node later.
 void Interpreter::scheduleEnd(std::size_t line, std::uint32_t occurrence, RunPort& port)
 {
     const auto& written = m_lines[line].line;
@@ -41,7 +43,7 @@ void Interpreter::scheduleEnd(std::size_t line, std::uint32_t occurrence, RunPor
     }
     FaultStep end{laterBy(port.now(), *written.length), false, line, occurrence};
     end.fault = std::make_shared<const parser::Act>(std::get<parser::Act>(written.statement));
-    if (!m_lines[line].repair) { // The ledger does not know a protocol's own faults.
+    if (!m_lines[line].repair) { // The ledger does not track protocol-specific faults.
         const auto& active = *port.activeFaults();
         const auto& injected = *active.newest();
         end.start = injected.start;
@@ -68,7 +70,7 @@ void Interpreter::performFaultStep(RunPort& port)
         endFault(step, port);
         return;
     }
-    // The later lines do not rely on a repetition, so an impossible one fails nothing.
+    // Later lines do not depend on a repetition, so an impossible repetition causes only a warning.
     const auto& line = m_lines[step.line];
     if (const auto done = performAct(line, port)) {
         scheduleEnd(step.line, step.occurrence, port);

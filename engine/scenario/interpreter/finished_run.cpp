@@ -9,7 +9,7 @@
 namespace lightcone::scenario::interpreter {
 namespace {
 
-/// Stands at one event of a run that is over.
+/// A RunPort that shows a finished run as it was at one event.
 class FinishedRunPort final : public RunPort
 {
 public:
@@ -18,7 +18,8 @@ public:
     {
     }
 
-    /// nodes: nullptr to look them up when they are needed.
+    /// Moves to the event. If `nodes` is nullptr, the nodes' states are looked up when they are
+    /// needed.
     void moveTo(EventId event, Instant now, const analysis::query::ClusterView* nodes = nullptr)
     {
         m_last = event;
@@ -53,8 +54,8 @@ private:
     std::optional<analysis::query::RecordedCluster> m_recorded;
 };
 
-/// A log need not mention a fault, so its silence shows nothing. Returns the first kind of fault
-/// that the query asks about and the log never mentions; empty if there is none.
+/// Returns the first kind of fault that the query asks about and the log never mentions; empty if
+/// there is none. A log may omit faults, so their absence from the log proves nothing.
 std::string_view unloggedFault(const analysis::query::Query& query,
                                const analysis::query::RecordedRun& past)
 {

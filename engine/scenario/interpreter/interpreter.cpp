@@ -1,4 +1,4 @@
-/// The order and the times of a scenario's lines.
+/// Executes a scenario's lines in order and at their times.
 #include "engine/scenario/interpreter/interpreter.h"
 
 #include <array>
@@ -34,7 +34,7 @@ Interpreter::Interpreter(std::span<const parser::PlannedLine> lines, Interpreter
     }
 }
 
-/// The time that the next line asks for. It may be past.
+/// Returns the time for which the next line is scheduled. That time may be in the past.
 Instant Interpreter::requestedTime() const
 {
     const auto& when = m_lines[m_next].line.when;
@@ -102,7 +102,8 @@ void Interpreter::observe(RunPort& port)
 {
     checkWatches(port);
     completeReadyLines(port);
-    // These states are no longer available when those lines run.
+    // Some later lines query past states. Show them the current states now, because these states
+    // are no longer available when the lines run.
     for (const auto line : m_askPastStates) {
         if (line >= m_next && m_states[line].status == LineState::Status::NotReached) {
             queryOf(line).observeStates(port);
@@ -161,7 +162,7 @@ void Interpreter::completeLine(LineState::Status is, RunPort& port)
     m_arrived = port.now();
 }
 
-/// Skips the lines after one that has failed, because they rely on its result.
+/// Skips all lines after a failed line, because they depend on its result.
 void Interpreter::skipRest()
 {
     m_next = m_lines.size();

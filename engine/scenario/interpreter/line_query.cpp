@@ -20,7 +20,8 @@ const std::string& queryTextOf(const parser::PlannedLine& line)
                                : std::get<parser::Expect>(line.line.statement).query.text;
 }
 
-/// A plan has checked the query with other nodes in place of the names.
+/// Parses the query again with the actual nodes of the `let` names. The plan validated the query
+/// with placeholder nodes.
 analysis::query::Query withNamedNodes(const analysis::query::Query& planned, const RunPort& port)
 {
     const auto* naming = dynamic_cast<const NamingPort*>(&port);
@@ -47,7 +48,8 @@ LineQuery::LineQuery(const LineQuery& other)
 const analysis::query::Query* LineQuery::boundQuery(RunPort& port)
 {
     if (m_line->query) {
-        // The names of `let` lines keep the nodes that they mean when this line begins.
+        // Resolve the `let` names only once, so that they keep the nodes that they had when this
+        // line began.
         if (!m_read) {
             m_read = withNamedNodes(*m_line->query, port);
         }
@@ -72,7 +74,7 @@ analysis::query::EventFilter& LineQuery::filter(const analysis::query::Query& qu
     if (!m_filter) {
         return m_filter.emplace(query, std::move(trace));
     }
-    m_filter->setTrace(std::move(trace)); // a copy continues in its own trace
+    m_filter->setTrace(std::move(trace)); // a copy of the run has its own trace
     return *m_filter;
 }
 

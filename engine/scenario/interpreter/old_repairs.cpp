@@ -12,7 +12,8 @@ namespace {
 
 using LinkSet = std::set<std::pair<NodeId, NodeId>>; ///< from, to
 
-/// Empty for other faults, and for a cut that names a region, a role or a query.
+/// Returns the links that the act cuts. The result is empty for other faults, and for a cut that
+/// names a region, a role or a query.
 LinkSet linksCutBy(const parser::Act& act, const trace::RunInfo& about)
 {
     std::vector<NodeId> members;
@@ -72,7 +73,8 @@ LinkSet linksHealedBy(const faults::actions::LinkAction& heal, LinkSet cuts,
     return cuts;
 }
 
-/// The plain repair, and then ever narrower acts that heal the first of the links.
+/// Returns the heals to try, in order: the plain repair, and then ever narrower acts that heal the
+/// first link in `links`.
 std::vector<faults::actions::LinkAction> healsToTry(const faults::actions::LinkAction& plain,
                                                     const LinkSet& links,
                                                     const trace::RunInfo& about)
@@ -125,7 +127,8 @@ OldRepairStep nextOldRepairStep(const parser::Act& fault, std::span<const TimedF
         }
         explained.merge(other);
     }
-    // A cut without `for` may have been healed. It still stands if nothing else explains its links.
+    // An earlier cut without `for` may have been healed. Treat it as still active if no other fault
+    // explains why its links are cut.
     const bool hasOthers = !std::ranges::includes(explained, cuts);
     for (std::size_t i = 0; hasOthers && i < done.size(); ++i) {
         if (const auto* act = std::get_if<parser::Act>(&done[i].line.statement);

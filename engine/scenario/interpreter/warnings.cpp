@@ -1,4 +1,4 @@
-/// What a run says besides its failures: idle rules, late and unreachable lines, and stray
+/// Collects the warnings of a run: rules that never applied, late and unreachable lines, and stray
 /// punctuation.
 #include "engine/scenario/interpreter/interpreter.h"
 #include "engine/scenario/interpreter/late_line.h"
@@ -10,10 +10,10 @@ namespace {
 
 using ActiveRule = faults::network::Network::ActiveRule;
 
-/// Lines and acts can cause any number of remarks. Only the first ones are kept.
+/// Lines and acts can cause any number of warnings. Only this many are kept.
 constexpr std::size_t maxWarnings = 100;
 
-/// In real time every line is a little late.
+/// The delay that causes no warning in a real-time run, where every line is slightly late.
 constexpr Duration usualDelay = std::chrono::milliseconds(250);
 
 /// Adds the warnings that the text alone predicts: for the lines after `stop`, and for the lines
@@ -31,7 +31,7 @@ std::size_t addPredictedWarnings(std::span<const parser::PlannedLine> lines,
         const bool hasAt = line.when && line.when->kind == parser::LineTiming::Kind::At;
         const bool isLate = hasAt && Instant(line.when->time) < earliest;
         const bool isStop = statementOf<parser::Stop>(lines[i]) != nullptr;
-        // A second `stop` only matters if it would have ended the run earlier.
+        // Warn about a second `stop` only if its time is earlier than that of the first `stop`.
         if (isStopped ? !isStop || isLate : isLate && i >= firstPending) {
             if (warnings.size() >= maxWarnings) {
                 ++omitted;
@@ -141,7 +141,8 @@ std::vector<RunWarning> Interpreter::warnings(bool over, const faults::network::
 {
     auto all = m_warnings;
     for (const auto& rule : m_rules) {
-        // The scenario's end says nothing about a rule that somebody has just added by hand.
+        // Skip rules that the user added manually. Such a rule may have been added just now, so
+        // being unused at the scenario's end means nothing.
         if (rule.ifIdle.line == 0 || !over || network == nullptr) {
             continue;
         }

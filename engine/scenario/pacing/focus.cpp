@@ -23,7 +23,7 @@ void addOnce(std::vector<T>& all, T one)
     }
 }
 
-/// The message that an event sends, delivers or loses; none for other events.
+/// Returns the message that an event sends, delivers or drops, or an unset id for other events.
 EventId messageOf(const trace::Trace& trace, EventId id)
 {
     switch (trace[id].kind) {
@@ -38,7 +38,7 @@ EventId messageOf(const trace::Trace& trace, EventId id)
     }
 }
 
-/// Replaces messages that are no longer on their way by their links.
+/// Replaces each focused message that is no longer in flight by its link.
 void land(Focus& focus, const trace::Trace& trace, EventId now)
 {
     if (focus.messages.empty()) {
@@ -68,7 +68,7 @@ char lower(char c)
 
 enum class Case : std::uint8_t { Any, Same };
 
-/// Whether a text contains a name as a whole word, also in the plural.
+/// Returns true if the text contains the name as a whole word, possibly with a plural "s".
 bool mentions(std::string_view text, std::string_view name, Case letters = Case::Any)
 {
     if (name.empty()) {
@@ -110,8 +110,8 @@ std::string wordsOf(const trace::Event& event)
                                                                         : std::string();
 }
 
-/// The messages that a text names by their type: the newest ones. "A vote" is no message, "Vote"
-/// is one.
+/// Returns the newest messages whose type the text names. The match is case-sensitive: "Vote" names
+/// a message type, but "a vote" does not.
 std::vector<EventId> namedMessages(const trace::Trace& trace, EventId after, EventId text,
                                    std::string_view words)
 {
@@ -136,7 +136,7 @@ std::vector<EventId> namedMessages(const trace::Trace& trace, EventId after, Eve
     return found;
 }
 
-/// The running nodes that have a role which the text names.
+/// Returns the running nodes whose role the text names.
 std::vector<NodeId> nodesInRole(const trace::Trace& trace, EventId text, std::string_view words)
 {
     const auto& about = trace.about();
@@ -165,7 +165,7 @@ std::vector<NodeId> nodesInRole(const trace::Trace& trace, EventId text, std::st
 
 constexpr int dramatic = 4;
 
-/// The importance of an event, compared with others at the same instant.
+/// Returns the importance of an event, for comparison with other events at the same instant.
 int weightOf(const trace::Event& event)
 {
     switch (event.kind) {
@@ -193,8 +193,8 @@ int weightOf(const trace::Event& event)
     }
 }
 
-/// The most important events of the last instant at which anything happened. Ignores events below
-/// `weight`.
+/// Returns the most important events of the last instant at which anything happened. Ignores events
+/// whose importance is below `weight`.
 std::vector<EventId> newest(const trace::Trace& trace, EventId after, EventId text, int weight)
 {
     std::vector<EventId> found;

@@ -18,30 +18,38 @@ namespace {
 using std::chrono::milliseconds;
 using trace::Kind;
 
-constexpr double second = 1e9; ///< in nanoseconds, like all figures here
-constexpr double newFlight = 1.0 * second; ///< a message of a kind that the viewer has not seen
-constexpr double shortestNew = 0.3 * second; ///< if it arrives long before concurrent messages
-constexpr double quickFlight = 0.15 * second; ///< a message of a kind that was seen often
+constexpr double second = 1e9; ///< in nanoseconds, like all wall-clock times below
+/// How long a message is shown in flight if the viewer has not seen its type before.
+constexpr double newFlight = 1.0 * second;
+/// The minimum for a new type of message that arrives long before concurrent messages.
+constexpr double shortestNew = 0.3 * second;
+constexpr double quickFlight = 0.15 * second; ///< for a message type that was seen often
 constexpr double longestIdle = 0.8 * second;
-constexpr double shortestIdle = 0.1 * second; ///< the minimum for a long pause
-constexpr double shortestShown = 0.2 * second; ///< long enough to notice how much time is skipped
-constexpr double maxTotalTime = 12 * second; ///< for everything between two texts
-constexpr double maxPauseTime = 3 * second; ///< of that, for pauses and some repeated messages
-constexpr double maxStreamTime = 8 * second; ///< of that, for a stream of messages
-constexpr double wholeStream = 60 * second; ///< what a stream takes if each message can be seen
-constexpr std::uint32_t followedSteps = 6; ///< how many sending steps of each kind are followed
-constexpr std::size_t maxFollowed = 128; ///< messages
+constexpr double shortestIdle = 0.1 * second; ///< the minimum playback time of a long pause
+/// The minimum length of a pause for which the viewer is shown how much time is skipped.
+constexpr double shortestShown = 0.2 * second;
+constexpr double maxTotalTime = 12 * second; ///< the limit for all playback between two texts
+/// The part of `maxTotalTime` that pauses and a few repeated messages may take.
+constexpr double maxPauseTime = 3 * second;
+/// The part of `maxTotalTime` that a stream of messages may take.
+constexpr double maxStreamTime = 8 * second;
+/// Traffic counts fully as a stream if showing each of its messages would take this long.
+constexpr double wholeStream = 60 * second;
+/// Messages are followed, that is, shown slowly, only for this many sending steps of each type.
+constexpr std::uint32_t followedSteps = 6;
+constexpr std::size_t maxFollowed = 128; ///< the maximum number of followed messages
 /// A message counts as held if it takes this many times as long as others.
 constexpr double held = 50;
 
-// For a run whose future is not known:
-constexpr double knownFlight = 0.5 * second; ///< a message of a kind that was seen before
-constexpr double overdue = 4; ///< as `held`, for a message that has not arrived
+// The following constants apply to a run whose future events are not known yet.
+constexpr double knownFlight = 0.5 * second; ///< for a message type that was seen before
+constexpr double overdue = 4; ///< like `held`, for a message that has not arrived yet
 constexpr std::uint64_t eventsLookedAt = 1000;
-constexpr std::size_t fewestInStream = 12; ///< requests within streamWindow
+/// The minimum number of requests within `streamWindow` that counts as a stream.
+constexpr std::size_t fewestInStream = 12;
 constexpr Duration streamWindow = milliseconds(500);
-constexpr double streamedPerSecond = 15; ///< requests, for each second of the wall clock
-constexpr double fastestStream = 0.25; ///< of real time
+constexpr double streamedPerSecond = 15; ///< requests shown per wall-clock second
+constexpr double fastestStream = 0.25; ///< the maximum speed of a stream; 1 is real time
 
 double count(Duration time)
 {
@@ -53,7 +61,8 @@ Duration rounded(double nanoseconds)
     return Duration(static_cast<std::int64_t>(nanoseconds));
 }
 
-/// The factor at which queues are seen to grow and shrink; 0 if requests do not stream at `now`.
+/// Returns the playback speed for a stream of requests, at which the viewer can see queues grow and
+/// shrink. Returns 0 if there is no stream at `now`.
 double streamFactor(const trace::Trace& trace, EventId last, Instant now)
 {
     std::size_t requests = 0;
@@ -71,7 +80,7 @@ double streamFactor(const trace::Trace& trace, EventId last, Instant now)
     return requests < fewestInStream ? 0 : std::min(between * streamedPerSecond, fastestStream);
 }
 
-/// The time in which a message is on its way.
+/// The interval during which a message is in flight.
 struct FlightInterval
 {
     Instant begin{};
@@ -79,23 +88,23 @@ struct FlightInterval
     double slowness = 0; ///< wall-clock time for each nanosecond of the run
 };
 
-/// All messages between two events.
+/// A summary of all messages between two events.
 struct TrafficSummary
 {
-    std::vector<FlightInterval> busy{}; ///< when any message is on its way; in order and apart
-    std::vector<FlightInterval>
-        followed{}; ///< messages that the viewer follows, by their beginning
-    double typical = 0; ///< the median time of a message on its way
-    Instant lastFollowed{}; ///< when the newest message left that was no routine
-    bool hasNew = false; ///< a message of a new kind is on its way after the last event
+    /// The intervals in which any message is in flight, sorted and disjoint.
+    std::vector<FlightInterval> busy{};
+    std::vector<FlightInterval> followed{}; ///< the messages that the viewer follows, by start time
+    double typical = 0; ///< the median flight time of a message
+    Instant lastFollowed{}; ///< when the newest non-routine message was sent
+    bool hasNew = false; ///< a message of a new type is in flight after the last event
 };
 
-/// Collects the messages that are on their way between two events.
+/// Collects the messages that are in flight between two events.
 class TrafficReader
 {
 public:
-    /// next: for a run that goes on, when its next event comes. Then only the messages are followed
-    /// that are on their way until then.
+    /// For a run that is still going on, `next` is the time of its next event. Only the messages
+    /// that are in flight until `next` are then followed.
     TrafficReader(const trace::Trace& trace, EventId from, EventId to,
                   std::optional<Instant> next = {})
         : m_trace(trace)
@@ -122,7 +131,8 @@ public:
             std::nth_element(m_times.begin(), middle, m_times.end());
             m_traffic.typical = count(*middle);
         }
-        // Messages that were sent before the first text come first: all begin at the same moment.
+        // First add the messages that were sent before `m_from`. Their intervals all begin at
+        // `m_begin`.
         for (const auto& [message, end] : m_carried) {
             if (const auto begin = m_trace[message].at; !isHeld(end - begin) && counts(message)) {
                 add(m_begin, end);
@@ -132,7 +142,7 @@ public:
         trace::forEach(
             m_trace, EventId(m_from.value + 1), m_to, [&](EventId id, const trace::Event& event) {
                 if (event.kind == Kind::Act && m_next && streamFactor(m_trace, id, event.at) == 0) {
-                    m_seen.clear(); // what follows an act is worth following again
+                    m_seen.clear(); // after an act, all message types count as new again
                 } else if ((event.kind == Kind::Send || event.kind == Kind::Duplicate)
                            && counts(id)) {
                     m_next ? leftBeforeNext(id, event) : left(id, event);
@@ -144,7 +154,7 @@ public:
 private:
     static constexpr Instant notArrived = Instant::min();
 
-    /// Messages of one kind, counted by the steps that sent them: a broadcast counts once.
+    /// Counts the steps that sent one type of message, so a broadcast counts once.
     struct KindCount
     {
         std::uint32_t steps = 0;
@@ -181,7 +191,8 @@ private:
         }
     }
 
-    /// A message that is on its way is expected to take as long as most.
+    /// Adds a sent message of a run that is still going on. If the message is still in flight, it
+    /// is assumed to take the median flight time.
     void leftBeforeNext(EventId id, const trace::Event& event)
     {
         const bool isRoutine = render::voiceOf(m_trace, id) == node::Voice::Routine;
@@ -213,8 +224,9 @@ private:
         return count(time) > held * m_traffic.typical;
     }
 
-    /// All messages of a broadcast have one speed, so that the slower ones can be seen to be
-    /// slower.
+    /// Returns the wall-clock time per nanosecond for a message with the flight time `time`. The
+    /// messages of a broadcast share one playback speed, so that the viewer can see which of them
+    /// are slower.
     [[nodiscard]] double slownessOf(Duration time, double expected) const
     {
         const double own = std::max(count(time), 1.0);
@@ -248,24 +260,25 @@ private:
     Instant m_begin;
     Instant m_end;
     std::optional<Instant> m_next;
-    std::vector<Instant> m_arrivals; ///< by Send event
-    std::vector<std::pair<EventId, Instant>> m_carried{}; ///< sent before m_from, and their ends
+    std::vector<Instant> m_arrivals; ///< the arrival times, indexed by Send event from m_from on
+    /// The messages that were sent before `m_from`, with their arrival times.
+    std::vector<std::pair<EventId, Instant>> m_carried{};
     std::map<std::pair<std::uint8_t, std::uint16_t>, KindCount> m_seen{};
-    std::vector<Duration> m_times{}; ///< how long each message was on its way
+    std::vector<Duration> m_times{}; ///< the flight time of each message
     TrafficSummary m_traffic{};
 };
 
-/// A part of the way, before its length is final.
+/// An interval of the run with its playback length, before shorten() scales that length.
 struct RawSegment
 {
     enum class Kind : std::uint8_t { Followed, Busy, Idle };
     Kind kind = Kind::Idle;
     Instant from{};
     Instant to{};
-    double length = 0; ///< wall clock
+    double length = 0; ///< in wall-clock nanoseconds
 };
 
-/// Cuts the run's time where the speed changes.
+/// Splits the run's time into segments wherever the playback speed changes.
 class Segmenter
 {
 public:
@@ -332,7 +345,7 @@ private:
     }
 
     TrafficSummary m_traffic;
-    double m_quick; ///< the slowness of messages that nobody follows
+    double m_quick; ///< the slowness for messages that are not followed
     std::vector<Instant> m_edges{};
     std::vector<RawSegment> m_pieces{};
     double m_longIdles = 0;
@@ -359,7 +372,7 @@ void shorten(std::vector<RawSegment>& pieces)
     }
 }
 
-/// The instant at this part of the way between two others.
+/// Returns the instant at the fraction `part` of the interval from `from` to `to`.
 Instant between(Instant from, Instant to, double part)
 {
     return std::clamp(from + rounded(count(to - from) * part), from, to);
@@ -406,7 +419,7 @@ double speedFactorAt(const trace::Trace& trace, EventId last, Instant next)
     // A new kind of message is followed even within a stream.
     const double minimum = traffic.hasNew ? 0 : streamFactor(trace, last, next);
     Segmenter segmenter(std::move(traffic));
-    segmenter.cut(since, begin); // the pauses so far shorten this one
+    segmenter.cut(since, begin); // counts the earlier pauses, which shorten the next pause
     double length = 0;
     for (const auto& piece : segmenter.cut(begin, next)) {
         length += piece.length;
@@ -417,7 +430,7 @@ double speedFactorAt(const trace::Trace& trace, EventId last, Instant next)
 Instant replayedUntil(const std::vector<trace::TracePtr>& traces, Instant now, Instant end,
                       Duration wall)
 {
-    constexpr int maxGaps = 200; // of one frame
+    constexpr int maxGaps = 200; // the maximum number of gaps between events in one frame
     double left = count(wall);
     for (int gap = 0; gap < maxGaps && now < end; ++gap) {
         auto until = end;
@@ -474,7 +487,7 @@ EventId Pacing::eventAt(Duration elapsed) const
         return m_from;
     }
     const auto now = instantAt(elapsed);
-    auto first = m_from.value; // the newest known event that is not later
+    auto first = m_from.value; // binary search for the last event that is not after `now`
     auto last = m_to.value;
     while (first < last) {
         const auto middle = first + (last - first + 1) / 2;

@@ -28,7 +28,8 @@ char32_t codePointOf(std::string_view bytes)
     return code;
 }
 
-/// Scripts without blanks between words: Chinese, Japanese and Korean characters.
+/// Returns true for a Chinese, Japanese or Korean character of a script without spaces between
+/// words.
 bool isIdeograph(char32_t code)
 {
     constexpr std::array<std::pair<char32_t, char32_t>, 4> blocks{
@@ -37,7 +38,7 @@ bool isIdeograph(char32_t code)
         blocks, [code](const auto& block) { return code >= block.first && code <= block.second; });
 }
 
-/// Punctuation and symbols do not count as words: " – ", "，".
+/// Returns false for punctuation and symbols, such as "–" and "，", which do not count as words.
 bool isLetter(char32_t code)
 {
     if (code < 0x80) {

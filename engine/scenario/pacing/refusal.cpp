@@ -8,14 +8,15 @@ namespace lightcone::scenario::pacing {
 
 EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const Focus& focus)
 {
-    constexpr std::uint64_t furthest = 2000; // events before the text
+    constexpr std::uint64_t furthest = 2000; // how many events before the text are searched
     const auto highlighted = [&](NodeId node) {
         return std::ranges::count(focus.nodes, node) > 0
             || std::ranges::any_of(focus.links, [&](const auto& link) {
                    return link.first == node || link.second == node;
                });
     };
-    // The type of the message that a step, or a message of that step, answers.
+    // Returns the type of the message that a step handles. For a Send event, uses the step that
+    // sent it.
     const auto typeAsked = [&](EventId id) {
         const auto step = trace[id].kind == trace::Kind::Send ? trace[id].cause : id;
         return step && trace[step].payload ? std::string(trace[step].payload->name()) : "";
@@ -26,7 +27,8 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
     for (auto id = first; id <= text.value; ++id) {
         const auto& event = trace[EventId(id)];
         const bool sends = event.kind == trace::Kind::Send;
-        // The two have come to terms since, so the text is about that.
+        // The node has since accepted the same type of request from the same peer. The text is then
+        // about that acceptance, so forget the refusal.
         if (bestRank > 0 && bestRank < 3 && sends && event.node == trace[best].node
             && event.peer == trace[best].peer
             && render::voiceOf(trace, EventId(id)) == node::Voice::Consent

@@ -36,7 +36,7 @@ bool fits(trace::Life life, RequiredLife fit)
     return false;
 }
 
-/// The action of that verb that has these members.
+/// Returns the sim::Action for the verb, constructed from `members`.
 template <std::size_t Index = 0, class... Members>
 sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... members)
 {
@@ -58,7 +58,7 @@ sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... 
     }
 }
 
-/// The sim::ConditionAction of that form.
+/// Returns the sim::ConditionAction that corresponds to the parsed form `Form`.
 template <std::size_t Index = 0, class Form>
 sim::Action conditionAction(NodeId node, const Form& act)
 {
@@ -70,7 +70,7 @@ sim::Action conditionAction(NodeId node, const Form& act)
     }
 }
 
-/// Binds one act. Errors are thrown and caught in actionOf().
+/// Converts one parsed act to a sim::Action. Errors are thrown, and actionOf() catches them.
 class ActBinder
 {
 public:
@@ -298,7 +298,8 @@ private:
         return oneWay ? trace::Direction::OneWay : trace::Direction::Both;
     }
 
-    /// A role or a query selects a node for which the verb `possible` is possible.
+    /// Binds an act on one node. A role or a query selects a node to which the verb `possible` can
+    /// be applied.
     [[nodiscard]] sim::Action bindNode(const NodeAction& act, Verb possible) const
     {
         if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
@@ -406,7 +407,7 @@ private:
         return m_cluster == nullptr ? NodeId{} : withRole(who, role, fit);
     }
 
-    /// nullptr where the protocol's state has no such field.
+    /// Returns the state field with this facet, or nullptr if the protocol has none.
     [[nodiscard]] const describe::FieldShape* stateField(describe::Facet facet) const
     {
         const auto index = m_card.state ? m_card.state->fieldWith(facet) : std::nullopt;
@@ -558,7 +559,7 @@ Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol
     const auto rest = std::string_view(words.text).substr(from);
     auto allowed = names;
     if (request->byDefault.find("context") != nullptr) {
-        // A context comes from an answer, and can name writers that are no members.
+        // A context is copied from a response, and can name writers that are not members.
         allowed.find = [&names](std::string_view word) {
             const auto member = names.find(word);
             return member ? member : describe::plainNames().find(word);

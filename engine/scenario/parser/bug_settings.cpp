@@ -8,11 +8,11 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// "strategy=quorum" or "strategy!=quorum" on a mistake's card.
+/// A setting that an injected bug requires, such as "strategy=quorum" or "strategy!=quorum".
 struct NeededSetting
 {
     Setting setting;
-    bool excluded = false; ///< any other value will do
+    bool excluded = false; ///< true for "!=", where any other value is acceptable
 };
 
 std::vector<NeededSetting> neededSettingsIn(const std::string& written)
@@ -30,7 +30,7 @@ std::vector<NeededSetting> neededSettingsIn(const std::string& written)
     return needs;
 }
 
-/// Whether a parameter of the protocol has this value.
+/// Returns true if the protocol's parameter has the setting's value.
 bool isInForce(const Setting& setting, const Plan& plan)
 {
     const auto* value = plan.setup->parameters.find(setting.key);
@@ -89,7 +89,7 @@ std::vector<Setting> settingsForBug(const ClusterLine& cluster, BugSettings need
             added.pop_back();
         }
     }
-    // Where the written settings keep the mistake from acting, further ones are of no use.
+    // If the written settings prevent the bug from triggering, adding more settings is useless.
     return whyBugCannotTrigger(*planWith(added).value()) ? std::vector<Setting>{} : added;
 }
 

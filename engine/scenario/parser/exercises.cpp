@@ -17,7 +17,7 @@ std::string partOf(const HeaderEntry& entry, std::string_view key)
     return found != entry.parts.end() ? found->text : std::string();
 }
 
-/// The lines of all parts with that key.
+/// Returns the scenario lines in all of the entry's parts that have this key.
 std::vector<std::string> linesIn(const HeaderEntry& entry, std::string_view key)
 {
     std::vector<std::string> lines;
@@ -35,7 +35,8 @@ std::string withoutQuotes(const std::string& word)
     return quoted ? word.substr(1, word.size() - 2) : word;
 }
 
-/// `roundRobin "Round robin" | random*`
+/// Parses choices such as `roundRobin "Round robin" | random*`. The asterisk marks the initial
+/// choice.
 void readChoices(LessonControl& control, std::string_view text)
 {
     for (const auto& choice : splitOutsideQuotes(text, '|')) {
@@ -71,7 +72,7 @@ LessonControl controlIn(const HeaderEntry& entry)
     readChoices(control, partOf(entry, control.isSlider ? "slider" : "switch"));
     for (const auto& claim : linesIn(entry, "better")) {
         auto words = splitOutsideQuotes(claim, ' ');
-        words.resize(5); // A than B in FIGURE
+        words.resize(5); // the form is "A than B in METRIC"
         control.rankings.push_back({withoutQuotes(words[0]), withoutQuotes(words[2]), words[4]});
     }
     control.from = withoutQuotes(partOf(entry, "from"));
@@ -85,7 +86,7 @@ LessonControl controlIn(const HeaderEntry& entry)
     return control;
 }
 
-/// Reads the parts of a task in order, because most of them refer to the one above.
+/// Reads the parts of a task in order, because most parts refer to the part above them.
 class TaskReader
 {
 public:
@@ -117,7 +118,8 @@ public:
     }
 
 private:
-    /// One `else:` can speak for several conditions of a step that stand above it.
+    /// Gives each condition without a failure text the text of the condition below it. So one
+    /// `else:` can cover several conditions of a step.
     static void shareSentences(TaskStep& step)
     {
         const auto* below = &step.duration;
@@ -177,7 +179,7 @@ private:
 
     std::vector<ExerciseDiagnostic>& m_typos;
     Task m_task;
-    ConditionSpec* m_above = nullptr; ///< valid until the next part
+    ConditionSpec* m_above = nullptr; ///< the previous condition; valid until the next part
 };
 
 bool mayRepeat(const HeaderEntry& entry, std::string_view part)
@@ -188,7 +190,7 @@ bool mayRepeat(const HeaderEntry& entry, std::string_view part)
         || (entry.key == "task" && (part == "then" || part == "button"));
 }
 
-/// Parts that are unknown, empty, or there twice.
+/// Reports the parts that are unknown, empty or duplicated.
 void findTypos(const HeaderEntry& entry, std::vector<ExerciseDiagnostic>& typos)
 {
     const auto known = partsOfEntry(entry.key);

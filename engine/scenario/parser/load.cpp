@@ -27,7 +27,7 @@ struct LoadModel
     Duration duration{}; ///< zero: until `load stop`
     node::WorkloadPlan workload{};
     bool keepsValues = false; ///< values=written
-    std::uint64_t seed = 0; ///< for its own dice, in addition to the run's seed
+    std::uint64_t seed = 0; ///< seeds the load's random numbers, together with the run's seed
 };
 
 template <class T>
@@ -40,7 +40,7 @@ std::optional<T> numberOf(std::string_view text, T minimum, T maximum)
     return good ? std::optional(value) : std::nullopt;
 }
 
-/// What the settings refer to.
+/// The protocol and the cluster that a load's settings refer to.
 struct LoadContext
 {
     const node::Protocol& protocol;
@@ -49,7 +49,8 @@ struct LoadContext
     node::SetupPtr setup{}; ///< nullptr if unknown
 };
 
-/// Up to release 0.7, a simulated load sent the first request's sample even if it was refused.
+/// Returns the request mix of a load without `mix=`. Up to release 0.7, a simulated load sent the
+/// sample of the first request even if the nodes refused it, and old runs keep that behaviour.
 Result<std::vector<node::RequestShare>> defaultMixOf(const LoadContext& context)
 {
     const auto& card = context.protocol.card();
@@ -102,7 +103,8 @@ public:
         return m_model.open ? m_model.arrivals.value_or(node::Loop::Poisson) : node::Loop::Closed;
     }
 
-    /// For one client of a closed loop, or for all together in an open one.
+    /// Returns the time between two requests: of one client in a closed loop, or of all clients
+    /// together in an open loop.
     [[nodiscard]] Duration interval(double rate) const
     {
         const auto sharers = m_model.open ? 1.0 : static_cast<double>(m_model.clients);
@@ -283,7 +285,7 @@ node::LoadPlan real(const LoadSettingsReader& reader, const std::string& keyPref
     return load;
 }
 
-/// Both values are requests that were made from the same sample.
+/// Returns true if two requests differ in an integer field. Both must come from the same sample.
 bool differInAnAmount(const describe::Value& a, const describe::Value& b)
 {
     if (a.kind() == describe::ShapeKind::Int || a.kind() == describe::ShapeKind::UInt) {
@@ -305,7 +307,8 @@ bool replacesAnAmount(const node::Protocol& protocol, const describe::Value& sam
 std::string replacedAmountWarning(const Act& act, const Plan& plan)
 {
     const auto* load = std::get_if<Load>(&act);
-    // With a number of keys, the author evidently means the requests as templates.
+    // No warning is needed if the line sets `values` or a number of keys. The author then evidently
+    // means the requests as templates.
     const auto isDecided = [](const Setting& each) {
         return each.key == "values" || (each.key == "keys" && each.value != "written");
     };

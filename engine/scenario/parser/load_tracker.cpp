@@ -69,7 +69,7 @@ std::vector<std::string> trafficSwitchLines(bool hasTraffic)
     if (hasTraffic) {
         return {"load stop"};
     }
-    // Without reads, a history cannot be wrong.
+    // Prefer a load with reads, because a history without reads is always linearizable.
     return {R"(load rate=20/s keys=5 mix="put:1 get:1")", "load rate=20/s keys=5",
             "load rate=20/s"};
 }

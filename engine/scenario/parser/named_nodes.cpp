@@ -11,7 +11,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// Without the names that a query takes for something else.
+/// Returns `named` without the names that already have a meaning in queries, such as field names.
 NamedNodes usableIn(const analysis::query::QueryContext& context, NamedNodes named)
 {
     const auto words = analysis::query::vocabulary(context);
@@ -30,13 +30,13 @@ bool isRoleOf(const node::Card& card, const std::string& word)
                                [&](const auto& each) { return each.name == word; });
 }
 
-/// In `leader != old`, people mean the node that leads. A query would read a field of the newest
-/// message, if one has that name.
+/// Returns an error if the query compares a role with a `let` name. In `leader != old`, the user
+/// means the leading node, but the query would read the field `leader` of the newest message.
 std::optional<Error> roleComparedIn(const std::vector<analysis::query::Token>& tokens,
                                     const NamedNodes& named, const node::Card& card)
 {
     using Kind = analysis::query::Token::Kind;
-    std::vector<bool> open; // for each parenthesis: whether a function has it
+    std::vector<bool> open; // for each open parenthesis: true if it follows any, all or count
     for (std::size_t i = 0; i + 2 < tokens.size(); ++i) {
         if (tokens[i].kind == Kind::Symbol && tokens[i].text == "(") {
             const auto before = i > 0 && tokens[i - 1].kind == Kind::Word ? tokens[i - 1].text : "";
@@ -61,7 +61,7 @@ std::optional<Error> roleComparedIn(const std::vector<analysis::query::Token>& t
     return std::nullopt;
 }
 
-/// Also finds the nodes of the `let` names. `named` must outlive the result.
+/// Extends `names` so that it also resolves the `let` names. `named` must outlive the result.
 describe::NodeNames withLetNames(describe::NodeNames names, const NamedNodes& named)
 {
     names.find = [&named, find = std::move(names.find)](std::string_view word) {
@@ -88,7 +88,8 @@ std::string requestWithNamesResolved(std::string words, const NamedNodes& named,
     };
     constexpr std::string_view separators = " \t\",:=/(){}[]";
     const auto meant = fieldsOf(words);
-    // Replace the names also in an invalid request, so that its error does not blame a name.
+    // Leave the request unchanged unless the `let` names help to parse it further. The names are
+    // replaced even in an invalid request, so that its error does not blame a name.
     const auto plain =
         describe::parseFields(request->byDefault, words.substr(start), about.names());
     if (plain || (!meant && meant.error().column <= plain.error().column)) {
@@ -145,15 +146,16 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
     };
     auto read = parseWith(usable);
     if (!read && usable.size() < named.size()) {
-        // In `first.up`, a message's field `first` makes no sense. Of two errors, the later one
-        // belongs to the intended meaning.
+        // Retry with all names as nodes. For example, in `first.up`, `first` must be a `let` name
+        // even if a message has such a field. If both parses fail, the later error probably belongs
+        // to the intended meaning.
         if (auto asNodes = parseWith(named);
             asNodes || asNodes.error().column > read.error().column) {
             read = std::move(asNodes);
         }
     }
     if (read && read->usesPastStates()) {
-        // Those states are judged from the start of the run, when no node has a name yet.
+        // Past states are evaluated from the start of the run, when no `let` line has run yet.
         return fail("a name defined by 'let' cannot be used in a state query after 'preceded by'",
                     0, 1);
     }

@@ -13,7 +13,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Without the settings that it cannot have yet, such as a strategy that needs what is proposed.
+/// Returns a plan for the cluster line without the settings that are not valid yet, such as a
+/// strategy that needs one of the proposed parameters.
 PlanPtr draftOf(const ClusterLine& cluster)
 {
     Scenario draft;
@@ -31,7 +32,8 @@ PlanPtr draftOf(const ClusterLine& cluster)
     return plan ? *plan : nullptr;
 }
 
-/// The board that draws regions says which parameters hold them, and whose they are.
+/// Returns the settings that tell the protocol about its regions. The board that draws the regions
+/// specifies which parameters hold them, and which members count.
 std::vector<Setting> regionParameters(const trace::RunInfo& about, const node::BoardCard& board)
 {
     std::map<std::string, std::string_view> paths;
@@ -110,7 +112,8 @@ std::vector<Setting> measuredLimitsFor(const node::Card& card)
         return {};
     }
     std::vector<Setting> limits{{"cpuTime", "10us"}, {"nodeBandwidth", "80MB/s"}};
-    // A protocol's own parameter of that name would take the value.
+    // Omit a limit if the protocol has a parameter of the same name, which would receive the value
+    // instead.
     std::erase_if(limits, [&](const Setting& each) {
         return std::ranges::count(card.parameters, each.key, &node::ParameterCard::name) > 0;
     });

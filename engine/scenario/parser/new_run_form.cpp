@@ -12,8 +12,8 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// Keeps the first error, so that the code that reads the form needs no checks. A missing member,
-/// or one of another type, counts as empty.
+/// Reads a NewRunForm from JSON. Stores the first error, so that the reading functions need no
+/// error checks. A JSON member that is missing or has the wrong type counts as empty.
 class FormReader
 {
 public:

@@ -58,7 +58,7 @@ std::optional<Duration> within(WordReader& words)
     return std::nullopt;
 }
 
-/// The words of a choice, joined by blanks.
+/// Appends the next word to `choice`, separated by a space.
 void addWord(std::string& choice, WordReader& words)
 {
     const auto where = words.sourcePosition();
@@ -67,8 +67,8 @@ void addWord(std::string& choice, WordReader& words)
         + (word.starts_with('"') ? words.unquoted(word, where) : std::string(word));
 }
 
-/// Reads the right answer. A choice may contain the word "when", so the answer is the longest one
-/// that is a choice and ends before a "when" or the end of the line.
+/// Reads the correct answer of a question. A choice may contain the word "when". So the answer is
+/// the longest choice that is followed by "when" or by the end of the line.
 std::string answer(WordReader& words, const std::vector<std::string>& choices)
 {
     const auto first = words.wordIndex();
@@ -121,7 +121,7 @@ void readDecision(WordReader& words, Ask& ask)
     words.expectEnd();
 }
 
-/// Reads one thing that a text is about: nodes, events, or the link between two nodes.
+/// Reads one subject of a text: nodes, events, or the link between two nodes.
 FocusTarget subject(WordReader& words)
 {
     const bool isLink = words.peek() == "link" && words.remaining() > 1;
@@ -135,7 +135,7 @@ FocusTarget subject(WordReader& words)
     return target;
 }
 
-/// Reads what follows "about", up to this word or the end of the line.
+/// Reads the subjects after "about", up to the word `end` or the end of the line.
 std::vector<FocusTarget> subjects(WordReader& words, std::string_view end)
 {
     std::vector<FocusTarget> all;
@@ -269,7 +269,8 @@ Let readLet(WordReader& words)
     return let;
 }
 
-/// A query may begin with a field that is called "result", but never with two words.
+/// Returns true if the line belongs to an experiment. `expect result` can also begin a query on a
+/// field named "result", but a query never begins with two names.
 bool isOfExperiment(const WordReader& words)
 {
     const auto verb = words.peek();
@@ -301,7 +302,8 @@ LineTiming readWhen(WordReader& words)
     return when;
 }
 
-/// The hint for a statement that begins with a request of the protocol; otherwise empty.
+/// Returns a hint if the statement begins with the name of one of the protocol's requests;
+/// otherwise an empty string.
 std::string asRequest(const WordReader& words, std::string_view protocol)
 {
     const auto* known = node::findProtocol(protocol);
@@ -314,7 +316,8 @@ std::string asRequest(const WordReader& words, std::string_view protocol)
         known->card());
 }
 
-/// `request`: the hint for a line that may be a request without its verb.
+/// Reads a statement. `request` is a hint for error messages, in case the line is a request that
+/// lacks the verb `request`.
 Statement readStatement(WordReader& words, const std::string& request)
 {
     const auto where = words.sourcePosition();
@@ -374,7 +377,7 @@ Statement readStatement(WordReader& words, const std::string& request)
                      where);
 }
 
-/// where: of the word "for".
+/// Applies `for` to the line. `where` is the position of the word "for".
 void addLength(Line& line, Duration length, SourcePosition where)
 {
     auto& act = std::get<Act>(line.statement);
@@ -396,7 +399,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
     }
 }
 
-/// where: of the word "every".
+/// Applies `every` to the line. `where` is the position of the word "every".
 void addRepetition(Line& line, faults::actions::Repetition repetition, SourcePosition where)
 {
     using faults::actions::VerbRole;
@@ -456,7 +459,7 @@ ClusterLine readCluster(const faults::actions::LogicalLine& sentence)
     return cluster;
 }
 
-/// The line becomes a setting of the cluster, so that it can be overridden and varied.
+/// Reads a `regions` line into a setting of the cluster, so that it can be overridden and varied.
 void readRegions(const faults::actions::LogicalLine& sentence, ClusterLine& cluster)
 {
     WordReader words(sentence);
@@ -472,7 +475,8 @@ void readRegions(const faults::actions::LogicalLine& sentence, ClusterLine& clus
     cluster.lastLine = sentence.source.segments.back().position.line;
 }
 
-/// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
+/// Reads a line such as "latency eu us 80ms" below the `regions` line, and appends it to the
+/// regions setting as "eu-us=80ms".
 void readDistance(const faults::actions::LogicalLine& sentence, ClusterLine& cluster)
 {
     WordReader words(sentence);
@@ -516,7 +520,7 @@ void readBody(std::span<faults::actions::LogicalLine> sentences, Scenario& scena
     }
 }
 
-/// The text of a file in UTF-8. Windows programs save UTF-16 too.
+/// Converts the bytes of a file to UTF-8. Some Windows programs save text as UTF-16.
 Result<std::string> textOf(std::string_view bytes)
 {
     if (bytes.size() > 2 * faults::actions::maxTextBytes) {

@@ -31,7 +31,8 @@ std::vector<std::string> partsBetween(std::string_view text, std::string_view se
     return parts;
 }
 
-/// Adds a shape, and those that a path sees through: what an optional holds, and alternatives.
+/// Adds a shape and the shapes that a path reaches implicitly: the content of an optional, and the
+/// alternatives of a variant.
 void addWithHeld(const describe::Shape* shape, Shapes& shapes)
 {
     if (shape == nullptr) {
@@ -176,7 +177,8 @@ private:
         return types;
     }
 
-    /// The shapes at which a path can end; none if it is wrong, or says nothing about them.
+    /// Returns the shapes at which a path can end. The result is empty if the path is invalid or
+    /// does not lead to a known shape.
     Shapes follow(const std::string& path, Shapes shapes)
     {
         auto steps = partsBetween(path, ".");
@@ -223,7 +225,8 @@ private:
         return names;
     }
 
-    /// "!role" and "role!=leader" have the path "role".
+    /// Returns the path in a term. For example, "!role" and "role!=leader" both have the path
+    /// "role".
     static std::string pathIn(const std::string& term)
     {
         const std::size_t first = term.starts_with('!') ? 1 : 0;
@@ -395,7 +398,7 @@ private:
         }
     }
 
-    /// "Type condition". Returns the shapes of that name.
+    /// Checks a pattern of the form "Type condition", and returns the shapes that are named Type.
     Shapes checkPattern(const std::string& pattern)
     {
         const auto end = std::min(pattern.find(' '), pattern.size());
@@ -406,7 +409,8 @@ private:
         return types;
     }
 
-    /// The shapes at which the paths of a row's words and conditions begin.
+    /// Checks the subject of an episode row, and returns the shapes at which the paths in the row's
+    /// texts and conditions begin.
     Shapes checkSubject(const node::EpisodeCard& row)
     {
         auto roots = m_state;
@@ -536,7 +540,7 @@ private:
         }
     }
 
-    /// An episode fills these places itself.
+    /// Removes the placeholders that an episode fills in itself.
     static std::string withoutEpisodePlaceholders(std::string words)
     {
         for (const std::string_view place :
@@ -548,7 +552,8 @@ private:
         return words;
     }
 
-    /// A board reads at many depths, so a path may begin in any of the protocol's types.
+    /// Checks the value of a board's field. A board reads nested data, so a path may begin in any
+    /// of the protocol's types.
     void checkMeaning(const std::string& value)
     {
         if (value.empty() || !ascii::isUpper(value.front())) {
@@ -572,7 +577,7 @@ private:
     const node::Card& m_card;
     Shapes m_state;
     Shapes m_all;
-    std::set<const describe::Shape*> m_collected; ///< only for look-ups
+    std::set<const describe::Shape*> m_collected; ///< used only for lookups, never iterated
     std::string m_where;
     std::vector<std::string> m_diagnostics;
 };

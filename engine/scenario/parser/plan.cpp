@@ -44,7 +44,8 @@ std::vector<std::string> namesOfCards(const std::vector<node::ParameterCard>& ca
     return names;
 }
 
-/// Settings from the command line have no position in the file.
+/// Applies settings from the command line. They get line 0, because they have no position in the
+/// file.
 void override(ClusterLine& cluster, const std::vector<Setting>& overrides)
 {
     for (const auto& setting : overrides) {
@@ -54,7 +55,8 @@ void override(ClusterLine& cluster, const std::vector<Setting>& overrides)
     }
 }
 
-/// An error in a setting from the command line has no position in the file.
+/// Returns an error at the setting's value. The error has no position if the setting comes from the
+/// command line.
 Error settingError(const Setting& setting, const std::string& message, const std::string& file)
 {
     auto error =
@@ -65,8 +67,8 @@ Error settingError(const Setting& setting, const std::string& message, const std
     return error;
 }
 
-/// A protocol's error begins with the name of the wrong parameter; its column counts bytes of that
-/// parameter's text.
+/// Converts a protocol's setup error to an error at the offending setting. The protocol's message
+/// begins with the parameter's name, and its column counts the bytes of the parameter's value.
 Error setupError(const ClusterLine& cluster, const Error& error, const std::string& file)
 {
     const std::string_view message = error.message;
@@ -117,7 +119,8 @@ Result<void> findProtocolOf(Plan& plan, Protocols protocols)
     return {};
 }
 
-/// others: the settings besides the protocol's parameters.
+/// Applies the settings of the cluster line. `others` lists the allowed settings besides the
+/// protocol's parameters.
 Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
 {
     const auto& cluster = plan.scenario.cluster;
@@ -217,8 +220,8 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
     return {};
 }
 
-/// A query in parentheses selects nodes as in other lines or, if it cannot, events. Nothing for
-/// names and links.
+/// Validates a subject of a text. A query in parentheses is parsed as a node query or, if that
+/// fails, as an event query. Returns that query, or nullopt for a name or a link.
 Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan,
                                                           const FocusTarget& target)
 {
@@ -324,7 +327,7 @@ Result<PlanPtr> withPlannedLines(std::shared_ptr<Plan> plan)
     return PlanPtr(std::move(plan));
 }
 
-/// Returns the request that ends a request with `for`.
+/// Returns the repair request that is sent at the end of a request's `for`.
 Result<faults::actions::Request>
 endOfRequest(const Plan& plan, const faults::actions::Request& request, SourcePosition where)
 {
@@ -351,7 +354,7 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
         if (auto bound = actionOf(withNamesResolved(*act, plan.provisionalNames, plan.about),
                                   BindingContext{&plan});
             !bound) {
-            // A request can have the name of a verb.
+            // A request can have the same name as a verb, so suggest the request if there is one.
             const auto request = requestSuggestion(planned.text, plan.about.card);
             auto error = bound.error();
             error.message += request.empty() ? "" : "; " + request;

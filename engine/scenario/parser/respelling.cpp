@@ -6,7 +6,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// Columns count code points.
+/// Converts a line and a column to a byte offset in `text`. Columns count code points.
 std::size_t byteOffsetOf(SourcePosition position, std::string_view text)
 {
     std::size_t offset = 0;
@@ -21,7 +21,7 @@ std::size_t byteOffsetOf(SourcePosition position, std::string_view text)
     return offset;
 }
 
-/// `body` is the text of `old`.
+/// Replaces the node references in `body`, which is the text of `old`, by those of `expected`.
 std::string respelledBody(std::string body, Statement old, Statement expected)
 {
     auto* oldAct = std::get_if<Act>(&old);
@@ -83,7 +83,7 @@ std::string rewriteStatement(const std::string& text, const Line& expected)
     const bool keepsSuffix = suffixOf(*old) == suffixOf(expected);
     const auto tail = keepsSuffix ? text.substr(bodyEnd) : suffixOf(expected) + text.substr(end);
     const auto body = text.substr(begin, bodyEnd - begin);
-    // Comments between the words of a part that is replaced move above the line.
+    // If the time or the suffix is replaced, the comments between its words move above the line.
     const auto above = (keepsTime ? "" : commentsOf(text.substr(0, begin)))
         + (keepsSuffix ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
     auto patched = above + head + respelledBody(body, old->statement, expected.statement) + tail;

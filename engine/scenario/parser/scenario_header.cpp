@@ -13,12 +13,12 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-constexpr std::size_t deeperIndent = 2; ///< blanks
+constexpr std::size_t deeperIndent = 2; ///< the minimum extra indentation of a part, in spaces
 
 constexpr std::array<std::string_view, 5> openingKeys{"learned", "try", "task", "control",
                                                       "topics"};
 
-/// "key: text"; no key if the line has no colon.
+/// Parses a line of the form "key: text". The key is empty if the line has no colon.
 HeaderEntry entryIn(const CommentLine& line)
 {
     const auto colon = line.text.find(':');
@@ -35,7 +35,7 @@ void addLine(std::string& text, std::string_view more)
     text += more;
 }
 
-/// Words that begin a part and hardly ever a line of prose.
+/// Returns true for the keys of parts that hardly ever begin a line of prose.
 bool isDistinctPart(std::string_view word)
 {
     constexpr std::array<std::string_view, 6> words{"goal",   "hint",   "solution",
@@ -70,7 +70,8 @@ public:
     std::vector<ExerciseDiagnostic> typos;
 
 private:
-    /// A line of the summary that was meant as an entry, or as a part of the entry above it.
+    /// Reports a summary line that was probably meant as an entry, or as a part of the entry above
+    /// it.
     void noteStrayLine(const HeaderEntry& line, const std::string& keyBelow)
     {
         const std::vector<std::string> offers{"try", "task", "control"};
@@ -86,8 +87,8 @@ private:
         }
     }
 
-    /// Whether a line "word: …" begins a part, even a misspelt one. A wrapped sentence can look the
-    /// same.
+    /// Returns true if a line "word: …" begins a part, possibly with a misspelt key. This is a
+    /// heuristic, because a wrapped sentence can look the same.
     [[nodiscard]] bool beginsPart(const CommentLine& line, const std::string& key) const
     {
         const auto& open = entries.back();
@@ -125,11 +126,12 @@ private:
         continued.lastLine = line.number;
     }
 
-    std::optional<std::size_t> m_indent; ///< of the entry that can continue
-    std::size_t m_partIndent = 0; ///< of its first part
+    std::optional<std::size_t> m_indent; ///< the indentation of the open entry, if there is one
+    std::size_t m_partIndent = 0; ///< the indentation of the open entry's first part
 };
 
-/// The entries of all comments, as if the opening had no title and no end.
+/// Returns the entries in all comments, including those in the title line and after the header
+/// block.
 std::vector<HeaderEntry> entriesAnywhere(std::vector<CommentLine> lines,
                                          const std::vector<CommentLine>& later)
 {
@@ -138,8 +140,9 @@ std::vector<HeaderEntry> entriesAnywhere(std::vector<CommentLine> lines,
     return EntryReader(lines).entries;
 }
 
-/// Offers and parts that stand where they are only comments. Prose can begin with "try:" or
-/// "control:" too, so these need a part.
+/// Reports the entries and parts that are ignored because they are in the title line or after the
+/// header block. Prose can also begin with "try:" or "control:", so such an entry is reported only
+/// if it has a part.
 std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& lines,
                                                 const std::vector<CommentLine>& later)
 {
@@ -199,7 +202,7 @@ std::string withoutSolutions(std::string_view text)
     for (const auto& entry : entries) {
         const auto known = partsOfEntry(entry.key);
         for (const auto& part : entry.parts) {
-            // A misspelt or misplaced solution gives as much away.
+            // Also remove a misspelt or misplaced solution, because it would reveal the answer too.
             const auto* meant = closestMatch(part.key, known);
             for (auto line = part.line;
                  meant != nullptr && *meant == "solution" && line <= part.lastLine; ++line) {

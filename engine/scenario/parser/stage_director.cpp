@@ -15,7 +15,8 @@ std::string untranslated(const std::string& text)
     return text;
 }
 
-/// Recorded states at a later instant, so that a bar runs out between two events.
+/// A view of recorded states with a later current time, so that a countdown bar keeps moving
+/// between two events.
 class ClusterAtInstant final : public analysis::query::ClusterView
 {
 public:
@@ -44,7 +45,7 @@ private:
 
 struct StageDirector::Impl
 {
-    /// A text, and the first event at which the reader has gone on from it.
+    /// A text's event, and the first event at which the reader has moved on from that text.
     struct TextSpan
     {
         EventId event{};
@@ -58,7 +59,8 @@ struct StageDirector::Impl
     std::uint64_t read = 0;
     bool finished = false;
 
-    /// Nodes start at the instant of a first text, so only an act or time leaves a text.
+    /// Finds the spans of the texts up to the event `last`. Only an act or the passing of time ends
+    /// a span, because the nodes start at the same instant as the first text.
     void readUpTo(EventId last)
     {
         const auto isOver = [this] {
@@ -95,7 +97,8 @@ struct StageDirector::Impl
         return *std::prev(std::ranges::upper_bound(steps, moment, {}, &StageStep::moment));
     }
 
-    /// A counter that begins anew after the last text keeps its result until the run goes on.
+    /// Returns the gauge to show for the slot. A counter that restarts after the last text keeps
+    /// showing its previous result until the run continues.
     [[nodiscard]] const GaugeSlot& shownFor(const GaugeSlot& slot, EventId event) const
     {
         const auto& gauge = *slot.choices.front();

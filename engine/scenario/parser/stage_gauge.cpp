@@ -23,7 +23,7 @@ Error placedIn(const SourceText& source, const Error& error)
     return failAt(source.positionAt(error.column == 0 ? 0 : error.column - 1), error.message);
 }
 
-/// A stored text counts if it is a decimal number.
+/// Returns the datum as a finite number, or nullopt. A text is accepted if it is a decimal number.
 std::optional<double> gaugeNumber(const Datum& datum)
 {
     const auto number = datum.kind == Datum::Kind::Number ? std::optional(datum.number)
@@ -33,7 +33,8 @@ std::optional<double> gaugeNumber(const Datum& datum)
     return number && std::isfinite(*number) ? number : std::nullopt;
 }
 
-/// Whole milliseconds, because the digits after them only flicker.
+/// Formats a time. From 1 ms on it is rounded to whole milliseconds, because further digits would
+/// only flicker.
 std::string gaugeTime(double nanoseconds)
 {
     constexpr double millisecond = 1e6;
@@ -125,7 +126,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
             || (value.text == "of" && m_of) || (value.text == "needs" && m_needs);
         m_textValues.push_back(isPart ? std::nullopt : formulaOf(value, false));
     }
-    m_context.card = nullptr; // the run's description may move; only the names are kept
+    m_context.card = nullptr; // the card may move in memory, so keep only the names
 }
 
 void BoundGauge::bindNodes(const NodeReference& on, const trace::RunInfo& about)
@@ -207,7 +208,8 @@ bool BoundGauge::isOn(const analysis::query::ClusterView& cluster, std::size_t i
         && (!m_chosen || valueOf(m_chosen, cluster, index).truth);
 }
 
-/// On a node's card, only that node's events count.
+/// Returns the number of matching events, or the time since the last match. If `node` is set, as on
+/// a node's card, only that node's events count.
 Datum BoundGauge::fromEvents(const GaugeContext& moment, NodeId node) const
 {
     const auto& trace = *moment.trace;

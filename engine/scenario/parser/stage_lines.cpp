@@ -25,7 +25,7 @@ constexpr std::array drawParts{
     DrawPart{"good", &DrawLine::good},   DrawPart{"bad", &DrawLine::bad},
     DrawPart{"key", &DrawLine::key},     DrawPart{"as", &DrawLine::name}};
 
-/// The next word, without quotes or parentheses around it.
+/// Reads the next word, and strips the quotes or parentheses around it.
 SourceText bareWord(WordReader& words, std::string_view expected)
 {
     const auto where = words.sourcePosition();
@@ -47,7 +47,8 @@ SourceText quotedText(WordReader& words, std::string_view expected)
     return text;
 }
 
-/// The rest of the line. `first` is what an empty rest lacks; empty if it may be empty.
+/// Reads the remaining words of the line. If `first` is not empty, at least one word is required,
+/// and `first` describes that word in the error.
 std::vector<SourceText> remainingWords(WordReader& words, std::string_view first = {})
 {
     std::vector<SourceText> all;
@@ -57,7 +58,7 @@ std::vector<SourceText> remainingWords(WordReader& words, std::string_view first
     return all;
 }
 
-/// The index of the next word among the known ones.
+/// Reads the next word, and returns its index in `known`. Throws if the word is unknown.
 std::size_t takeOneOf(WordReader& words, const std::vector<std::string>& known,
                       const std::string& what)
 {

@@ -26,7 +26,8 @@ void addWordsOf(std::string_view words, KnownNames& names)
     }
 }
 
-/// The word as the known names spell it. Requests are written "put", and their type is "Put".
+/// Returns the known name that matches the word, also with a capital first letter. For example, a
+/// request is written "put", but its type is "Put".
 std::string knownName(const SourceText& word, const KnownNames& known, const std::string& what)
 {
     auto capital = word.text;
@@ -141,7 +142,8 @@ private:
             }
             return;
         }
-        // The pictures fill in the values, so the translation gets their paths back.
+        // The pictures fill in the values later. So pass each value's path to the translation as a
+        // placeholder.
         const auto text = TextTemplate::parse(*line.text);
         std::vector<std::string> paths;
         for (const auto& value : text.values) {
@@ -215,7 +217,8 @@ private:
         }
     }
 
-    /// What clients send and get is listed only if it is hidden.
+    /// Shows or hides message types. Client requests and replies are shown by default, so they are
+    /// listed in `shown.except` only if they are hidden.
     void switchMessages(render::VisibilityFilter& shown, std::span<const SourceText> words,
                         bool on) const
     {
@@ -290,8 +293,8 @@ private:
         }
     }
 
-    /// "n*" stands for n1, n2 and so on. A control can change the number of nodes, so n3 is no
-    /// error where only n1 exists.
+    /// Returns the nodes that the word names; "n*" matches n1, n2 and so on. A lesson's control can
+    /// change the number of nodes, so "n3" is not an error even if only n1 exists.
     [[nodiscard]] std::vector<NodeId> nodesNamed(const SourceText& word) const
     {
         std::vector<NodeId> all;
@@ -336,7 +339,8 @@ private:
         return names;
     }
 
-    /// Of any settings, because a control can change them.
+    /// Returns the names of the protocol's boards and their views under any settings, because a
+    /// lesson's control can change the settings.
     [[nodiscard]] KnownNames boardNames() const
     {
         auto cards = m_about.card.pictures.boards;
@@ -366,10 +370,10 @@ private:
     const trace::RunInfo& m_about;
     const StageDirector::Translate& m_translate;
     const StageLine* m_line = nullptr;
-    std::string m_lastDrawn; ///< the name in the previous line
+    std::string m_lastDrawn; ///< the name that the previous line drew, if any
 };
 
-/// Raises the counts of `room` to what these gauges need.
+/// Raises the gauge counts in `room` so that these gauges fit.
 void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::RunInfo& about,
                      Staging& room)
 {

@@ -39,7 +39,7 @@ std::string strayMarkOf(std::string_view word)
     return {};
 }
 
-/// The text without what stands in double quotes.
+/// Returns the text with its double-quoted parts blanked out.
 std::string outsideQuotes(std::string_view text)
 {
     std::string outside;
@@ -52,7 +52,8 @@ std::string outsideQuotes(std::string_view text)
     return outside;
 }
 
-/// Looks at the texts that were read, because some commas separate and are no part of a word.
+/// Searches the parsed text values for stray punctuation. The raw line is unsuitable, because some
+/// of its commas are separators and not part of a word.
 std::string strayMarkOf(const describe::Value& value, const std::string& unquoted)
 {
     if (value.kind() == describe::ShapeKind::Text) {
@@ -80,7 +81,8 @@ std::string strayMarkOf(const SourceText& words, const Plan& plan)
     return request ? strayMarkOf((*request)->describe(), unquoted) : "";
 }
 
-/// The requests of a load stand in braces: "{put x 1}:1 get:3".
+/// Searches the requests of a load's mix for stray punctuation. The requests are in braces, as in
+/// "{put x 1}:1 get:3".
 std::string strayMarkOfMix(const std::string& mix, const Plan& plan)
 {
     std::size_t depth = 0;

@@ -11,7 +11,8 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// The nodes are not known yet, so any name passes for one.
+/// Returns true if the line is a valid request of the protocol. The nodes are not known yet, so any
+/// name is accepted as a node.
 bool isRequestOf(const node::Card& card, const std::string& line)
 {
     const auto act = faults::actions::parseAct(line);

@@ -29,7 +29,8 @@ bool parts(char c)
     return c == ' ' || c == ',' || c == '\t' || c == '\n';
 }
 
-/// The next part of a mix. Braces keep a request's words together.
+/// Removes the next part of a mix from `rest`, and returns it. Braces keep a request's words
+/// together.
 std::string_view takePart(std::string_view& rest)
 {
     while (!rest.empty() && parts(rest.front())) {

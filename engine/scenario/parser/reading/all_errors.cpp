@@ -10,8 +10,8 @@ namespace {
 
 constexpr std::size_t maxReportedErrors = 20;
 
-/// Empties the statement at that line, and returns its words. Nothing for the cluster line, and if
-/// the statements cannot be told apart.
+/// Blanks out the statement at this line of `text`, and returns its words. Returns nullopt for the
+/// cluster line, and if the text cannot be split into statements.
 std::optional<faults::actions::LogicalLine> takeStatementAt(std::size_t line, std::string& text)
 {
     const auto read = faults::actions::splitLogicalLines(text);
@@ -44,7 +44,8 @@ bool givesNames(const faults::actions::LogicalLine& sentence)
     return false;
 }
 
-/// Removes what the error is about, and what relies on that. False if nothing is left to check.
+/// Removes the line or setting that caused the error, and the lines that depend on it. Returns
+/// false if nothing is left to check.
 bool removeCauseOf(const Error& error, Scenario& scenario)
 {
     auto& lines = scenario.lines;
@@ -55,7 +56,9 @@ bool removeCauseOf(const Error& error, Scenario& scenario)
         lines.erase(line, std::holds_alternative<Let>(line->statement) ? lines.end() : line + 1);
         return true;
     }
-    // The nodes depend on the settings, and so may the other settings, unless it is unknown.
+    // The error is in the cluster line. The nodes depend on its settings, so no other line can be
+    // checked. Remove the setting only if the error points at its name, as for an unknown setting.
+    // Otherwise the remaining settings may depend on it.
     lines.clear();
     return std::erase_if(scenario.cluster.settings,
                          [&](const Setting& each) {

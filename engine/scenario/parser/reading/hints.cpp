@@ -13,7 +13,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// What other tools call our verbs.
+/// Maps the verbs of other tools to our verbs.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 16> verbsElsewhere{{
     {"assert", "expect"},
     {"check", "expect"},
@@ -33,7 +33,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 16> verbsEls
     {"echo", "say"},
 }};
 
-/// Words that may be meant in place of the verb and so many words after it.
+/// A suggested correction: `words` replaces the verb and the `replaced` words after it.
 struct VerbCorrection
 {
     std::string words;
@@ -60,7 +60,7 @@ std::vector<VerbCorrection> rewordingsOf(std::string_view verb,
     if (words.remaining() == 1 && isVerb(words.peek())) {
         all.push_back({fmt::format("{} {}", words.peek(), verb), 1});
     }
-    // "latency n1 n2 80ms", "loss 5%"
+    // Recognize a link setting that is used as a verb, as in "latency n1 n2 80ms" or "loss 5%".
     if (const auto last = words.remaining() - 1; last == 0 || last == 2) {
         const faults::actions::Setting setting{std::string(verb), std::string(words.peek(last))};
         if (faults::actions::changeOf({.settings = {setting}})) {
@@ -76,7 +76,8 @@ std::vector<VerbCorrection> rewordingsOf(std::string_view verb,
     return all;
 }
 
-/// "roundrobin" for round_robin, round-robin and roundRobin.
+/// Normalizes a word for comparison: round_robin, round-robin and roundRobin all become
+/// "roundrobin".
 std::string lettersOf(std::string_view word)
 {
     auto letters = ascii::lowerCase(word);
@@ -129,7 +130,8 @@ std::string settingSuggestion(const faults::actions::Setting& setting, const nod
             }
         }
     }
-    // A word that the card itself uses is no typo: "shards" does not mean "spares".
+    // A word that appears in a parameter's description is not a typo. For example, do not suggest
+    // "spares" for "shards".
     const auto* nearest = faults::actions::closestMatch(setting.key, known);
     const auto mentions = [word = " " + setting.key + " "](const node::ParameterCard& each) {
         return each.text.find(word) != std::string::npos;

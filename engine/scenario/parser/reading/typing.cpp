@@ -26,7 +26,8 @@ void addEnumerators(const describe::ShapePtr& shape, Candidates& words)
     }
 }
 
-/// `key`: the setting whose value is being typed, or empty.
+/// Returns the completions for a cluster line. `key` is the setting whose value is being typed, or
+/// empty.
 Candidates clusterCandidates(std::string_view protocol, std::string_view key)
 {
     Candidates words;
@@ -64,7 +65,8 @@ void addNodeCandidates(const trace::RunInfo& about, Candidates& words)
     }
 }
 
-/// `statement` begins with the verb. `words` has the names of the nodes.
+/// Returns the completions for an act. `statement` begins with the verb, and `words` contains the
+/// node names.
 Candidates actCandidates(faults::actions::Verb verb, std::string_view statement,
                          std::size_t arguments, const node::Card& card, Candidates words)
 {
@@ -120,7 +122,7 @@ Candidates actCandidates(faults::actions::Verb verb, std::string_view statement,
 Candidates candidatesAfter(std::string_view text, const std::vector<Token>& tokens,
                            const trace::RunInfo&, Candidates names);
 
-/// `tokens` are those after the word "end".
+/// Returns the completions for an `end` line. `tokens` are the tokens after the word "end".
 Candidates endCandidates(std::string_view text, const std::vector<Token>& tokens,
                          const trace::RunInfo& about, Candidates names)
 {
@@ -142,7 +144,7 @@ Candidates endCandidates(std::string_view text, const std::vector<Token>& tokens
     return words;
 }
 
-/// `tokens` are those of the last statement in `text`.
+/// Returns the completions at the end of `text`. `tokens` are the tokens of its last statement.
 Candidates candidatesAfter(std::string_view text, const std::vector<Token>& tokens,
                            const trace::RunInfo& about, Candidates names)
 {

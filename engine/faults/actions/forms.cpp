@@ -11,7 +11,7 @@
 namespace lightcone::faults::actions::forms {
 namespace {
 
-/// 0.2 or 20%
+/// Parses a probability that is written as 0.2 or 20%.
 double parseChance(const WordReader& words, Setting setting)
 {
     constexpr std::string_view expected = "a probability from 0 to 1 or from 0% to 100%";
@@ -28,7 +28,7 @@ double parseChance(const WordReader& words, Setting setting)
     return value;
 }
 
-/// "a b" or "a -> b"
+/// Reads the ends of a link, written as "a b" or "a -> b".
 LinkAction ends(WordReader& words, Verb verb)
 {
     auto from = words.readNodeReference();
@@ -65,8 +65,8 @@ MessageName messageName(WordReader& words)
     return name;
 }
 
-/// Returns a reader at the last occurrence of `keyword` that a number follows, or nullopt. The
-/// keyword alone could be the name of a node.
+/// Returns a reader at the last occurrence of `keyword` that is followed by a number, or nullopt.
+/// Without the number, the keyword could be the name of a node.
 std::optional<WordReader> findSuffix(const WordReader& words, std::string_view keyword)
 {
     for (auto i = words.count(); i > words.wordIndex() + 2; --i) {
@@ -133,7 +133,8 @@ void ruleOption(WordReader& words, AddRule& rule)
     }
 }
 
-/// The parts between these characters, also empty ones. Parentheses keep a query together.
+/// Splits the text at the separator characters, and keeps empty parts. A query in parentheses is
+/// not split.
 LogicalLine splitAt(std::string_view separators, SourceText source)
 {
     LogicalLine parts{std::move(source), {{0, 0}}};
@@ -151,7 +152,7 @@ LogicalLine splitAt(std::string_view separators, SourceText source)
     return parts;
 }
 
-/// "n1 n2", "n1,n2" or "{n1 n2}"
+/// Parses a group of nodes, written as "n1 n2", "n1,n2" or "{n1 n2}".
 std::vector<NodeReference> groupIn(SourceText source)
 {
     auto& text = source.text;

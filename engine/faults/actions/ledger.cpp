@@ -184,8 +184,7 @@ private:
     FaultResources m_all;
 };
 
-/// Returns the resources that an action frees besides its purpose. For example, a crash ends a
-/// pause.
+/// Returns the resources that an action frees as a side effect. For example, a crash ends a pause.
 FaultResources freedAsSideEffect(const Act& act, const ClusterLayout& layout)
 {
     ResourceCollector freed(layout);
@@ -215,7 +214,8 @@ auto isInScope(const FaultResources& scope)
     };
 }
 
-/// Takes the resources from all faults, and appends the faults that have none left to `ended`.
+/// Removes the resources in `scope` from all active faults. A fault with no resources left is
+/// removed and appended to `ended`.
 void freeResources(const FaultResources& scope, FaultLedger::Entries& active,
                    std::vector<EventId>& ended)
 {

@@ -13,8 +13,8 @@ namespace {
 
 constexpr std::string_view blanks = " \t";
 
-/// What word processors type, and what is meant. Each replacement is one character, so that columns
-/// stay right.
+/// A typographic character that word processors insert, and its ASCII equivalent. Each replacement
+/// is one character, so that column numbers stay correct.
 struct SmartPunctuation
 {
     std::string_view typed;
@@ -65,7 +65,7 @@ public:
         m_text = line;
         const auto first = line.find_first_not_of(blanks);
         if (first == std::string_view::npos) {
-            return std::nullopt; // also in a text over several lines
+            return std::nullopt; // blank lines are skipped even inside a multi-line quoted text
         }
         if (line[first] == '#' && !m_quote) {
             comment(line.substr(first + 1));
@@ -101,13 +101,15 @@ private:
 
     void comment(std::string_view text)
     {
-        // Title and summary are one block of lines.
+        // The header, with the title and the summary, is the first block of consecutive comment
+        // lines.
         const bool opens = m_sentences.empty() && !m_current
             && (m_opening.empty() || m_line == m_opening.back().number + 1);
         (opens ? m_opening : m_laterComments).emplace_back(parseCommentLine(text)).number = m_line;
     }
 
-    /// Adds the physical line that begins at this byte to a logical line.
+    /// Starts a logical line, or continues the current one, with the physical line whose first
+    /// non-blank byte is at `first`.
     std::optional<Error> attachLine(std::size_t first)
     {
         const bool goesOn = first > 0 || !m_open.empty();
@@ -190,8 +192,8 @@ private:
         return std::nullopt;
     }
 
-    /// Whether to replace a typographic character. Inside a quoted text it stays, unless it closes
-    /// a text that a typographic quote opened.
+    /// Returns true if the typographic character should be replaced. Inside a quoted text it is
+    /// kept, unless it closes a text that a typographic quote opened.
     [[nodiscard]] bool means(const SmartPunctuation& typed) const
     {
         return !m_quote || (m_curly && typed.meant == '"');
@@ -216,7 +218,7 @@ private:
     std::string_view m_text{};
     std::optional<LogicalLine> m_current{};
     std::optional<SourcePosition> m_quote{};
-    bool m_curly = false; ///< the open text began with a typographic quote
+    bool m_curly = false; ///< true if a typographic quote opened the current quoted text
     std::vector<OpenBracket> m_open{};
     std::vector<LogicalLine> m_sentences{};
     std::vector<CommentLine> m_opening{};
@@ -260,7 +262,7 @@ void LineJoiner::close()
     }
 }
 
-/// The first byte that a text may not contain: a control character or invalid UTF-8.
+/// Returns the offset of the first control character or invalid UTF-8 sequence, or npos.
 std::size_t firstBad(std::string_view line)
 {
     for (std::size_t i = 0; i < line.size();) {

@@ -6,7 +6,8 @@ using trace::Life;
 
 namespace {
 
-/// The bar has no room for a pause that is not possible.
+/// Returns true if the menu offers the verb for a node in this life state. To save space, the node
+/// bar omits pause and resume for a node that is down.
 bool fitsLife(Verb verb, MenuSection menu, Life life)
 {
     if (verb == Verb::Crash || verb == Verb::Restart || verb == Verb::Start) {
@@ -19,7 +20,8 @@ bool fitsLife(Verb verb, MenuSection menu, Life life)
     return true;
 }
 
-/// The prefix keeps a label such as "Start" apart from a protocol's word.
+/// Translates a menu label and fills in the node's name. The "menu/" prefix distinguishes a label
+/// such as "Start" from the same word in a protocol.
 std::string menuLabel(std::string label, const std::string& node, const language::Phrases* phrases)
 {
     constexpr std::string_view place = "{node}";

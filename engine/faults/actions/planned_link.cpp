@@ -14,7 +14,8 @@ std::optional<network::LinkModel> initialLinkModel(std::string_view scenario)
     const auto& line = read->lines.front();
     network::LinkModel model;
     for (std::size_t i = 2; i < line.words.size(); ++i) {
-        // A cluster line writes the settings of its links as a network line does.
+        // Link settings have the same syntax on a cluster line as on a `network` line, so parse
+        // them as such.
         const auto act = parseAct("network " + std::string(line.word(i)));
         const auto* link = act ? std::get_if<ConfigureLink>(&*act) : nullptr;
         if (const auto change = link != nullptr ? changeOf(*link) : fail({})) {

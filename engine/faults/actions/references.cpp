@@ -11,7 +11,7 @@ concept HasOneNode = std::is_same_v<decltype(Form::node), NodeReference>;
 template <class Form>
 concept HasTwoEnds = std::is_same_v<decltype(Form::from), std::optional<NodeReference>>;
 
-/// Adds nullptr for each omitted end of a link.
+/// Appends the form's node references to `all`, with nullptr for each omitted end of a link.
 template <class Form>
 void collectReferences([[maybe_unused]] Form& form,
                        [[maybe_unused]] std::vector<NodeReference*>& all)

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t maxRegions = 16;
 
-/// Errors are thrown, and caught in regionsOf().
+/// Parses a description of regions. Errors are thrown, and regionsOf() catches them.
 class RegionReader
 {
 public:
@@ -114,13 +114,13 @@ private:
         }
     }
 
-    /// "eu=n1,n2"
+    /// Reads a region with its nodes, such as "eu=n1,n2".
     void readNameAndNodes(std::size_t sign)
     {
         m_word = m_word.substr(0, sign);
         readName();
         do {
-            ++m_at; // the sign, or a comma
+            ++m_at; // skips the '=' or a comma
             advance();
             addNode();
         } while (m_text.substr(m_at + m_word.size()).starts_with(',') && isNodeNext());
@@ -155,7 +155,8 @@ private:
         given = *latency;
     }
 
-    /// A region's name may contain a hyphen itself.
+    /// Returns the latency for a pair such as "eu-us". All pairs of names are tried, because a
+    /// region's name may itself contain a hyphen.
     std::optional<Duration>& latencyNamed(std::string_view pair)
     {
         for (std::size_t a = 0; a < m_regions.size(); ++a) {

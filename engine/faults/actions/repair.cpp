@@ -5,12 +5,13 @@
 namespace lightcone::faults::actions {
 namespace {
 
-/// Writes the verb `inverse` with the targets of a fault.
+/// Builds a fault's repair from the verb `inverse` and the fault's targets.
 struct RepairOfForm
 {
     Verb inverse;
 
-    /// A form without settings resets its node.
+    /// Repairs a node's condition, such as a slow CPU. The same form without settings resets the
+    /// node.
     template <class Form>
     std::optional<Act> operator()([[maybe_unused]] const Form& act) const
     {

@@ -83,7 +83,8 @@ struct StoredActReader
         stored.request = act.body.text;
         stored.isOperatorRequest = needsOperator(about.card, name)
             || (protocol != nullptr && needsOperator(protocol->card(), name));
-        // "b1", "backend=b1", "{n1, n2}"
+        // Find the members that an operator's request names, as in "b1", "backend=b1" or "{n1,
+        // n2}".
         while (stored.isOperatorRequest && !rest.empty()) {
             const auto word = rest.substr(0, rest.find_first_of(" =,{}[]"));
             if (!rest.substr(word.size()).starts_with('=')) {

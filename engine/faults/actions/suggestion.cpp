@@ -9,7 +9,8 @@ namespace lightcone::faults::actions {
 
 namespace {
 
-/// The number of letters to insert, delete, change or swap (Damerau 1964), ignoring case.
+/// Returns the edit distance: the number of letters to insert, delete, change or swap (Damerau
+/// 1964), ignoring case.
 std::size_t distance(std::string_view a, std::string_view b)
 {
     std::vector<std::vector<std::size_t>> rows(a.size() + 1,

@@ -10,7 +10,7 @@ namespace lightcone::faults::actions {
 
 namespace {
 
-/// Without quotes if the parser reads it back unchanged.
+/// Returns the value in quotes, unless the parser reads it back unchanged without quotes.
 std::string valueText(const std::string& value)
 {
     const auto plain = [](char c) {

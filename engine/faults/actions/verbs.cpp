@@ -227,7 +227,8 @@ std::span<const VerbCard> verbCards()
                                    {MenuSection::Cpu, "10 ms per step", "slow=10ms"},
                                    {MenuSection::Cpu, "Reset", "ok"}}},
                       "only a simulation can slow down a CPU"),
-        // `clock n1 drift=1 for 1s` is a valid line, and its end also resets the skew.
+        // ResetClock is its own inverse, because `clock n1 drift=1 for 1s` is a valid line whose
+        // end also resets the skew.
         {Verb::ResetClock, "clock", EndsFault, Verb::ResetClock},
         {Verb::ResetDisk, "disk", EndsFault},
         {Verb::ResetCpu, "cpu", EndsFault},

@@ -74,7 +74,8 @@ void WordReader::throwExpected(std::string_view what) const
     throwError("expected " + std::string(what) + ", found " + found, sourcePosition());
 }
 
-/// Adds a hint, because users may indent a line for layout and not mean a continuation.
+/// Returns a hint if the word begins a continuation line, because users may indent a line only for
+/// layout.
 std::string WordReader::continuationHint(std::size_t index) const
 {
     return m_line->beginsContinuation(index) ? ": an indented line continues the line above it"
@@ -229,7 +230,7 @@ Setting WordReader::readSetting(std::string_view expected)
         value.starts_with('"') ? unquoted(value, setting.valuePosition) : std::string(value);
     if (isNumber(value) && isTimeUnit(peek())) {
         const auto unit = m_next;
-        setting.value += take(expected); // latency=5 ms
+        setting.value += take(expected); // the unit is a separate word, as in "latency=5 ms"
         setting.rawValue = m_line->part(bounds.begin + equals + 1, m_line->words[unit].end);
     }
     return setting;

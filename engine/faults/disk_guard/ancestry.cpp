@@ -8,13 +8,15 @@ namespace lightcone::faults::disk_guard {
 
 namespace {
 
-/// The boot of `later` that followed the newest one of `earlier`, or the oldest that it has kept.
+/// Returns the boot in `later` that followed the newest boot of `earlier`. If `later` has dropped
+/// that boot, returns the oldest boot that it still has.
 const Boot& bootAfter(const Ancestry& later, const Ancestry& earlier)
 {
     return later.boots[std::max(earlier.bootCount(), later.dropped) - later.dropped];
 }
 
-/// An id stands for all boots before it. A boot that was dropped gets the benefit of the doubt.
+/// Returns true if `later` contains the newest boot of `earlier`. One comparison is enough, because
+/// a boot's id stands for all boots before it. A boot that `later` has dropped is assumed to match.
 bool hasNewestBootOf(const Ancestry& later, const Ancestry& earlier)
 {
     const auto count = earlier.bootCount();

@@ -7,13 +7,15 @@ namespace lightcone::faults::disk_guard {
 
 namespace {
 
-/// Far more than any cluster has.
+/// A limit that is far above the size of any cluster.
 constexpr std::size_t maxMembers = 4096;
 
-/// Of one member. A replaced disk is kept, because peers may have worked with two copies of it.
+/// The maximum number of disks that are remembered for one member. A replaced disk is remembered,
+/// because peers may have worked with two copies of it.
 constexpr std::size_t maxDisks = 8;
 
-/// An operator who readmits a copy gives up all other histories of that member.
+/// Keeps only the newest `maxDisks` disks, and drops the disks before the last readmitted disk. By
+/// readmitting a copy, the operator abandons all other histories of that member.
 void dropSupersededDisks(std::vector<Ancestry>& disks)
 {
     auto first = disks.size() - std::min(disks.size(), maxDisks);
@@ -46,7 +48,8 @@ void AncestryGuard::boot(std::int64_t disk, Boot boot, bool isReadmitted)
 {
     auto& disks = m_known[m_self];
     if (disks.empty() || disks.back().disk != disk) {
-        // Only an operator gives a new number to a disk that has booted before.
+        // Only an operator can give a new number to a disk that has booted before, so such a disk
+        // counts as readmitted.
         disks = {Ancestry{disk, isReadmitted || !disks.empty()}};
     }
     auto& own = disks.back();
@@ -93,7 +96,7 @@ bool AncestryGuard::contradicts(NodeId member, const Ancestry& theirs) const
         && !theirs.descendsFrom(*known);
 }
 
-/// Returns whether it had a boot that was not known.
+/// Merges a peer's knowledge of a member's disk. Returns true if `theirs` contains a new boot.
 bool AncestryGuard::mergeAncestry(NodeId member, const Ancestry& theirs)
 {
     if (m_known.size() >= maxMembers && !m_known.contains(member)) {

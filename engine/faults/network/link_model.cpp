@@ -17,10 +17,10 @@ constexpr auto longest = std::chrono::hours(24);
 struct BandwidthUnit
 {
     std::string_view name;
-    Bandwidth bytes; ///< in a second
+    Bandwidth bytes; ///< bytes per second
 };
 
-// Units of bytes come first, the largest one before the others, because texts are written so.
+// Formatting uses the first unit that fits, so the byte units come first, from largest to smallest.
 constexpr std::array<BandwidthUnit, 7> bandwidthUnits{{{"GB/s", 1'000'000'000},
                                                        {"MB/s", 1'000'000},
                                                        {"kB/s", 1'000},

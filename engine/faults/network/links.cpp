@@ -14,7 +14,7 @@ std::vector<NodeId> allOf(const Endpoints& ends)
     return all;
 }
 
-/// The links between the node and all others.
+/// Returns the links between the node and each of the other nodes.
 std::vector<LinkCut> linksTo(NodeId node, std::span<const NodeId> others, bool cut)
 {
     std::vector<LinkCut> links;
@@ -40,7 +40,7 @@ std::vector<LinkCut> linksOf(const Heal& heal, const Endpoints& /*ends*/)
 
 std::vector<LinkCut> linksOf(const Partition& partition, const Endpoints& ends)
 {
-    // Nothing stands for a client that is not named: it reaches all groups.
+    // A client that the partition does not name has no group (nullopt), and reaches all groups.
     std::map<NodeId, std::optional<std::size_t>> groups;
     for (const auto member : ends.members) {
         groups[member] = partition.groups.size();

@@ -32,7 +32,7 @@ Duration queueTime(double nanoseconds)
     return Duration(static_cast<Duration::rep>(std::min(nanoseconds, 365 * 86'400e9)));
 }
 
-/// What each fault does to the network.
+/// Applies each kind of fault to the network.
 struct Network::FaultApplier
 {
     Network& network;
@@ -124,7 +124,8 @@ struct Network::FaultApplier
         return network.m_kind == Kind::Open || (isListed(from) && isListed(to));
     }
 
-    /// The clients and services of an open network that have a cut, or that a partition names.
+    /// Returns the endpoints that the network does not list, but that the partition names or that
+    /// have a cut. These are the clients and services of an open network.
     template <class Fault>
     [[nodiscard]] std::vector<NodeId> unlistedEnds(const Fault& fault) const
     {
@@ -166,7 +167,8 @@ struct Network::FaultApplier
         addEffect(trace::Kind::Link, {}, 0, payloadOfLink(network.m_defaultModel));
     }
 
-    /// Without a change, the link gets the network's settings again.
+    /// Changes the settings of a link. If `how` is nullptr, resets the link to the network's
+    /// settings.
     template <class Fault>
     void change(const Fault& link, const LinkChange* how, bool replaces)
     {
@@ -224,10 +226,11 @@ std::vector<Network::FaultEffect> Network::apply(const NetworkFault& fault)
     return std::move(applier.changes);
 }
 
-/// The index of an end; for an unknown one, the count of all ends.
+/// Returns the index of an endpoint, or the number of endpoints if it is unknown.
 std::size_t Network::indexOf(NodeId end) const
 {
-    // Every message comes here. Members count up from the first place, clients up to the last.
+    // This runs for every message, so try the usual index first. Members are numbered consecutively
+    // at the start of the list, and clients at its end.
     const auto& ends = *m_ends;
     const std::size_t usual = isClient(end) && !ends.empty()
         ? ends.size() - 1 - (ends.back().value - end.value)
@@ -237,7 +240,8 @@ std::size_t Network::indexOf(NodeId end) const
         : static_cast<std::size_t>(std::ranges::find(ends, end) - ends.begin());
 }
 
-/// The purpose of a link's dice is part of every run.
+/// Returns the initial traffic state of a link. Do not change the number that forks the link's
+/// dice, because every simulated run depends on it.
 Network::LinkTraffic Network::unusedTraffic(NodeId from, NodeId to) const
 {
     return {m_dice.fork(m_kind == Kind::Closed ? indexOf(from) * m_ends->size() + indexOf(to) + 1
@@ -297,7 +301,8 @@ const Network::ActiveRule* Network::ruleFor(NodeId from, NodeId to, std::string_
     return nullptr;
 }
 
-// The order of the draws is part of every simulated run: rule, loss, duplicate, order, latency.
+// Every simulated run depends on the order of the random draws: rule, loss, duplicate, order,
+// latency.
 DeliveryOutcome Network::send(NodeId from, NodeId to, std::string_view type, Instant now,
                               std::size_t bytes, Duration handOver)
 {
@@ -483,7 +488,8 @@ std::vector<trace::LinkState> Network::links() const
     };
     std::ranges::sort(all, {}, places);
     all.erase(std::unique(all.begin(), all.end()), all.end());
-    // Describing a model is slow, and most links have the same one.
+    // Describing a link model is slow, and most links have the default model, so describe that
+    // model once.
     const auto usual = difference(m_defaultModel, m_plan);
     std::vector<trace::LinkState> links;
     for (const auto& [from, to] : all) {

@@ -20,13 +20,14 @@ namespace lightcone::cli {
 
 namespace {
 
-/// Ends a verb after --help.
+/// Thrown to end a subcommand after --help has been printed.
 struct HelpShown
 {
 };
 
-/// --duration becomes the verb's own flag before the parser sees it. As one more option, it would
-/// make abbreviations ambiguous that people use: `host --du`.
+/// Parses the arguments, and treats --duration as an alias of the subcommand's own flag `duration`.
+/// The alias is renamed before the parser sees it. As a separate option, it would make
+/// abbreviations such as `host --du` ambiguous.
 options::parsed_options parseArguments(options::command_line_parser& parser,
                                        const std::string& duration)
 {
@@ -40,7 +41,8 @@ options::parsed_options parseArguments(options::command_line_parser& parser,
     });
     auto parsed = parser.run();
     for (const auto& word : parsed.options) {
-        // Only the words of the extra parser lack their flag among their tokens.
+        // An option that the extra parser has renamed is the only kind whose original tokens do not
+        // start with a flag.
         const bool isRenamed = word.string_key == duration
             && (word.original_tokens.empty() || !word.original_tokens.front().starts_with("--"));
         if (const auto time =
@@ -52,7 +54,8 @@ options::parsed_options parseArguments(options::command_line_parser& parser,
     return parsed;
 }
 
-/// Writes out the abbreviations of earlier options that also fit a later one.
+/// Expands each abbreviation of an option in `earlier` that also matches an option in `later`. So
+/// adding an option does not make an existing abbreviation ambiguous.
 Arguments withFullNames(Arguments arguments, const options::options_description& earlier,
                         const options::options_description& later)
 {
@@ -75,7 +78,8 @@ Arguments withFullNames(Arguments arguments, const options::options_description&
     return arguments;
 }
 
-/// Boost reads -1 as the largest value of an unsigned type. Any number is a valid seed.
+/// Refuses negative values for unsigned options, because Boost would read -1 as the type's maximum.
+/// --seed is exempt, because any number is a valid seed.
 void refuseNegativeCounts(const options::parsed_options& parsed)
 {
     for (const auto& word : parsed.options) {

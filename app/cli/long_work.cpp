@@ -17,7 +17,7 @@ constexpr auto beforeFirst = std::chrono::milliseconds(500);
 constexpr auto between = std::chrono::milliseconds(100);
 constexpr std::string_view clearLine = "\r\033[K";
 
-std::atomic<bool> interrupted = false; // runs on several threads read it
+std::atomic<bool> interrupted = false; // atomic, because runs on several threads read the flag
 
 void interrupt(int /*signal*/)
 {
@@ -68,7 +68,8 @@ InterruptGuard::InterruptGuard(SecondSignal second)
           std::signal(SIGTERM, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
     , m_onHangup(std::signal(SIGHUP, SIG_IGN))
 {
-    // A second SIGHUP is no sign of impatience: the shell and the kernel each send one.
+    // A second SIGHUP must not end the program at once. When a terminal closes, the shell and the
+    // kernel each send a SIGHUP.
     if (m_onHangup != SIG_IGN) {
         std::signal(SIGHUP, &interrupt);
     }

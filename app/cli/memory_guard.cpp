@@ -26,23 +26,25 @@ namespace {
 
 constexpr std::uint64_t mebibyte = 1 << 20;
 
-/// The sentence is prepared, because nothing can be allocated when it is needed.
+/// The parts of the out-of-memory message. They are prepared in advance, because nothing can be
+/// allocated when the message is printed.
 struct MemoryGuardState
 {
     std::string verb;
-    std::string file; ///< only for the main thread
+    std::string file; ///< used only by the main thread
     std::mutex mutex;
-    std::string messagePrefix; ///< program, verb and file, under the mutex
+    std::string messagePrefix; ///< the program, subcommand and file; guarded by `mutex`
     std::atomic<std::size_t> line = 0;
     std::atomic<bool> isScenario = false;
-    std::atomic<bool> runsSeveral = false; ///< scenarios at once
-    std::atomic<std::uint64_t> nextCheckBytes = 32 * mebibyte; ///< at this resident size
+    std::atomic<bool> runsSeveral = false; ///< true if several scenarios run in parallel
+    /// The resident size at which the free memory is checked next.
+    std::atomic<std::uint64_t> nextCheckBytes = 32 * mebibyte;
     std::terminate_handler usualEnd = nullptr;
 };
 
 MemoryGuardState guarded;
 
-/// The limit at which allocations fail; 0 if there is none.
+/// Returns the resource limit above which allocations fail, or 0 if there is no limit.
 std::uint64_t allocationLimit()
 {
     rlim_t minimum = RLIM_INFINITY;
@@ -54,11 +56,12 @@ std::uint64_t allocationLimit()
     return minimum == RLIM_INFINITY ? 0 : minimum;
 }
 
-/// No stack is unwound: that needs memory, and other threads are in the middle of their work.
-/// Unfinished files have no name yet, and child processes end with this one.
+/// Prints the out-of-memory message and exits. Does not unwind the stack, because unwinding needs
+/// memory and other threads are still running. No cleanup is needed: unfinished output files have
+/// no name yet, and child processes end with this process.
 [[noreturn]] void endAtLimit(std::uint64_t limit, const char* expected = "a run that fits")
 {
-    guarded.mutex.lock(); // a second thread waits here for the end
+    guarded.mutex.lock(); // Never unlocked: a second thread blocks here until the exit.
     std::fflush(stdout);
     std::fprintf(stderr, "%s%s", ::isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "",
                  guarded.messagePrefix.c_str());
@@ -74,7 +77,8 @@ std::uint64_t allocationLimit()
     std::_Exit(exitBadInput);
 }
 
-/// The readers of logs and recordings catch the exception, and have their own sentences.
+/// Exits if a scenario is running. Otherwise throws bad_alloc, which the readers of logs and traces
+/// catch to print their own error messages.
 void onFailedAllocation()
 {
     if (guarded.isScenario) {
@@ -91,15 +95,16 @@ void onUncaughtException()
         }
     } catch (const std::exception& error) {
         endIfOutOfMemory(error);
-    } catch (...) { // the usual handler names it
+    } catch (...) { // The default handler below reports any other exception.
     }
     guarded.usualEnd();
 }
 
-/// Ends the run before the kernel does. The less memory is left, the more often it is read.
+/// Exits with a message before the kernel's OOM killer would end the process. The less memory is
+/// left, the more often the free memory is checked.
 void checkResidentMemory(std::size_t requested)
 {
-    thread_local bool isLooking = false; // looking allocates
+    thread_local bool isLooking = false; // Prevents recursion, because the check itself allocates.
     if (!guarded.isScenario || std::exchange(isLooking, true)) {
         return;
     }
@@ -116,7 +121,8 @@ void checkResidentMemory(std::size_t requested)
     isLooking = false;
 }
 
-/// The variations that searches and lessons make of a scenario have no file.
+/// Records the scenario line that is running, for the out-of-memory message. Ignores the scenario
+/// variants that searches and lessons generate, which have no file.
 void noteRunningLine(const std::string& file, std::size_t line)
 {
     if (!file.empty() && (line != guarded.line || file != guarded.file)) {
@@ -126,7 +132,8 @@ void noteRunningLine(const std::string& file, std::size_t line)
         guarded.line = line;
         guarded.isScenario = true;
     }
-    // The system's allocator, which a build without mimalloc has, calls no watcher.
+    // A build without mimalloc uses the system allocator, which does not report allocations. So
+    // also check the memory periodically.
     if (static unsigned steps = 0; ++steps % 8192 == 0) {
         checkResidentMemory(0);
     }
@@ -165,7 +172,7 @@ void endIfOutOfMemory(const std::exception& error)
     if (dynamic_cast<const std::bad_alloc*>(&error) != nullptr) {
         endAtLimit(allocationLimit());
     }
-    // So a thread fails whose stack finds no room.
+    // Creating a thread fails with EAGAIN if there is no memory for the thread's stack.
     const auto* refusal = dynamic_cast<const std::system_error*>(&error);
     if (refusal != nullptr && refusal->code() == std::errc::resource_unavailable_try_again
         && allocationLimit() != 0) {

@@ -22,7 +22,8 @@ bool isNamedAsOurs(const std::string& path)
         || hasExtension(path, ".lightcone");
 }
 
-/// A pipe can be read only once, so its first byte decides.
+/// Reads `path` as logs or as a trace. The first bytes decide which, because a pipe cannot be read
+/// a second time.
 std::variant<std::vector<real::logs::InputFile>, session::Recording>
 logsOrRun(const std::string& path)
 {

@@ -76,7 +76,7 @@ EventPredicate whereFilterOf(const Options& options, const trace::TracePtr& trac
     const auto checked = std::make_shared<CachedFilter>(
         CachedFilter{analysis::query::EventFilter(std::move(*question), trace)});
     if (mayFail) {
-        checked->upTo(trace->size()); // before anything is written
+        checked->upTo(trace->size()); // Find any query error before output is written.
     }
     if (const auto& problem = checked->filter.problem()) {
         refuse("--where: " + problem->text());

@@ -19,8 +19,8 @@ struct PasswordSpan
     std::size_t end;
 };
 
-/// USER:PASSWORD@ after a scheme or without one, and SCHEME://PASSWORD@. People forget to escape
-/// their passwords, so only the last @ ends one.
+/// Finds the passwords in USER:PASSWORD@, with or without a scheme, and in SCHEME://PASSWORD@. A
+/// password extends to the last @, because users forget to escape an @ in their passwords.
 void addUserPasswords(std::string_view word, std::vector<PasswordSpan>& spans)
 {
     const auto end = word.rfind('@');
@@ -36,7 +36,8 @@ void addUserPasswords(std::string_view word, std::vector<PasswordSpan>& spans)
     }
 }
 
-/// password=…, also as the end of a longer key, up to the word's end.
+/// Finds the passwords in password=VALUE, passwd=VALUE and pwd=VALUE, also in longer keys such as
+/// db_password. The value extends to the end of the word.
 void addKeyedPasswords(std::string_view word, std::vector<PasswordSpan>& spans)
 {
     std::string lower(word);
@@ -59,7 +60,7 @@ std::vector<PasswordSpan> passwordSpansOf(std::string_view word)
     return spans;
 }
 
-/// How many bytes at the beginning of the text repeat the password, or its beginning.
+/// Returns how many bytes at the start of `text` match the password or a prefix of the password.
 std::size_t lengthOfEcho(std::string_view text, std::string_view password)
 {
     const auto isLetter = [](unsigned char c) { return ascii::isAlnum(c) || c >= 0x80; };
@@ -109,7 +110,8 @@ PasswordRedactor::PasswordRedactor(const std::vector<std::string>& arguments)
     for (const auto& word : arguments) {
         for (const auto& span : passwordSpansOf(word)) {
             auto text = word.substr(span.begin, span.end - span.begin);
-            text.erase(text.find_last_not_of(quotingMarks) + 1); // they may close a string of JSON
+            // Remove trailing quotes, because they may close a JSON string.
+            text.erase(text.find_last_not_of(quotingMarks) + 1);
             m_all.push_back({word.substr(span.lead, span.begin - span.lead), std::move(text)});
         }
     }

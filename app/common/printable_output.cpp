@@ -9,7 +9,8 @@ namespace lightcone {
 
 namespace {
 
-/// The number of bytes at the end of the text whose meaning depends on what follows.
+/// Returns how many bytes at the end of the text cannot be interpreted until more text arrives: an
+/// incomplete UTF-8 sequence, or a '\r' that a '\n' may follow.
 std::size_t openEndOf(std::string_view text)
 {
     for (std::size_t back = 1; back <= 3 && back <= text.size(); ++back) {

@@ -21,9 +21,9 @@ bool wantsWayland()
                               : platform.contains(QStringLiteral("wayland"));
 }
 
-/// Qt's portal theme reads the colour scheme in its constructor, and waits up to 25 s for the
-/// reply. This sends the same request with a short timeout. A missing bus or portal fails at once,
-/// and so does not hang.
+/// Returns true if the desktop portal does not reply. Qt's portal theme reads the colour scheme in
+/// its constructor, and waits up to 25 s for the reply. This function sends the same request with a
+/// short timeout. A missing bus or portal fails at once, and does not count as hanging.
 bool portalHangs()
 {
     constexpr int timeoutMilliseconds = 300;
@@ -44,7 +44,7 @@ bool portalHangs()
 void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     if (type == QtFatalMsg) {
-        // Qt's message lists the plug-ins that it has.
+        // Qt's message lists the available platform plug-ins.
         const bool lacksPlugin = wantsWayland() && !text.contains(QStringLiteral("wayland"));
         std::fprintf(stderr, "lightcone: %s; --picture OUT works without a display\n",
                      lacksPlugin
@@ -73,12 +73,13 @@ std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opens
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
     usualHandler = qInstallMessageHandler(sayNoDisplay);
-    // This theme wraps the usual one, and takes file dialogs from the portal if there is one.
+    // The portal theme wraps the default theme, and uses the portal's file dialogs if a portal
+    // exists.
     const bool choosesTheme = opensWindow && !qEnvironmentVariableIsSet("QT_QPA_PLATFORMTHEME")
         && !portalHangs() && qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
     auto application = std::make_unique<QApplication>(argc, argv);
     if (choosesTheme) {
-        qunsetenv("QT_QPA_PLATFORMTHEME"); // for the programs that the window starts
+        qunsetenv("QT_QPA_PLATFORMTHEME"); // Child processes must not inherit the variable.
     }
     qInstallMessageHandler(opensWindow ? usualHandler : sayWithoutDisplay);
     QCoreApplication::setApplicationName(QStringLiteral("lightcone"));

@@ -1,4 +1,4 @@
-// lightcone: the window.
+// The entry point of `lightcone`, the desktop application.
 
 #include "app/common/printable_output.h"
 #include "app/common/version.h"
@@ -31,7 +31,8 @@ namespace {
 using namespace lightcone;
 using desktop::resources;
 
-// For a picture, the run ends with the scenario's last line, although its cluster could continue.
+// Opens a file for --picture. Appends `stop` to a scenario, so that the run ends with the
+// scenario's last line although the cluster could keep running.
 Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
 {
     if (path.ends_with(".scenario")) {
@@ -128,13 +129,15 @@ struct Options
                                     QStringLiteral("MODULE")};
 };
 
-/// Returns an error in one sentence; empty if the arguments are valid.
+/// Reads the parsed arguments into `commandLine`. Returns an error message, or an empty string if
+/// the arguments are valid.
 QString understand(const QCommandLineParser& parser, const Options& options,
                    window::CommandLine& commandLine)
 {
     auto files = parser.positionalArguments();
     for (auto& file : files) {
-        if (!QFileInfo::exists(file)) { // A dialog will repeat its name.
+        if (!QFileInfo::exists(file)) {
+            // An error dialog will show this name, so remove any password from it.
             file = QString::fromStdString(withoutPassword(file.toStdString()));
         }
     }
@@ -223,8 +226,8 @@ public:
     QCommandLineParser parser;
 };
 
-/// The arguments without Qt's own options. The application object would remove them, but we must
-/// know whether a display is needed before we construct it.
+/// Returns the arguments without Qt's own options. QApplication would remove those options, but we
+/// must know whether a display is needed before we construct QApplication.
 QStringList withoutQtOptions(int argc, char** argv)
 {
     static const QStringList alone{QStringLiteral("reverse"), QStringLiteral("widgetcount"),

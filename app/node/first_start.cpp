@@ -12,7 +12,8 @@ std::string startNoteName(const Settings& settings)
     return settings.name + ".started";
 }
 
-/// A folder that is used again for another cluster has no valid note.
+/// Returns the content of the file that records the node's first start. The content names the
+/// cluster, so the file does not count if the folder is reused for another cluster.
 std::string startNoteText(const Settings& settings)
 {
     return fmt::format("cluster {} {}\n", settings.cluster, settings.clusterId);

@@ -25,7 +25,8 @@ namespace fs = std::filesystem;
 
 using Assignments = std::vector<std::pair<std::string, std::string>>;
 
-/// What hosts beyond loopback get: enough between two continents.
+/// The round-trip time that is assumed for hosts other than loopback. It is long enough for a link
+/// between two continents.
 constexpr Duration usualRoundTrip = std::chrono::milliseconds(150);
 
 std::string newToken()
@@ -70,7 +71,7 @@ public:
         for (const auto role : {real::cluster::Role::Client, real::cluster::Role::Observer,
                                 real::cluster::Role::Operator}) {
             if (!m_options.tls && role != real::cluster::Role::Operator) {
-                continue; // without certificates all of them would be identical
+                continue; // Without certificates, all roles would get identical files.
             }
             makeUser(role);
         }
@@ -129,7 +130,8 @@ bool names(const Assignments& assignments, std::string_view name)
         != 0;
 }
 
-/// Adds the values for real nodes and for that round trip, where none is given.
+/// Adds defaults for the parameters that `given` does not set: the card's values for real nodes,
+/// and the timeouts that suit `roundTrip`.
 Assignments completed(const node::Card& card, Assignments given, Duration roundTrip)
 {
     Assignments more;
@@ -159,8 +161,9 @@ Result<node::SetupPtr> setupAt(const node::Protocol& protocol, const Assignments
     return protocol.setup(parameters.value());
 }
 
-/// The longest round trip up to the usual one whose time-outs agree with the given parameters. If
-/// possible they leave a margin, so that a heartbeat does not end up just below a given time-out.
+/// Returns the longest round-trip time, up to usualRoundTrip, whose derived timeouts are valid
+/// together with the given parameters. Prefers a result with a safety margin, so that a derived
+/// heartbeat interval is not just below a timeout that the user has set.
 Duration roundTripBeside(const node::Protocol& protocol, const Assignments& given)
 {
     constexpr auto step = real::cluster::defaultsRoundTrip;
@@ -175,8 +178,8 @@ Duration roundTripBeside(const node::Protocol& protocol, const Assignments& give
     return step;
 }
 
-/// One node for each host, unless there is a host for each member already, or the other parameters
-/// do not allow that number.
+/// Sets `nodes` to the number of hosts. Changes nothing if the default cluster already has one
+/// member per host, or if the other parameters do not allow that number of nodes.
 void countNodesFromHosts(const node::Protocol& protocol, InitOptions& requested)
 {
     const auto setupWith = [&](const Assignments& given) {
@@ -257,7 +260,7 @@ InitReport makeCluster(const InitOptions& asked)
             language::counted(setup->members.size(), "member")));
     }
     describeTimeouts(requested, card, *setup, roundTrip, made);
-    if (asked.id.empty()) { // the nodes of an existing cluster run already
+    if (asked.id.empty()) { // The nodes of an existing cluster are already running.
         made.commands = startCommands(requested, machines);
     }
     return made;

@@ -43,7 +43,8 @@ std::string asText(std::string_view what, std::span<const real::cluster::LogFiel
     return line;
 }
 
-/// The members without braces; the pattern adds time and level.
+/// Formats the entry as JSON members without the enclosing braces. The logger's pattern adds the
+/// braces, the time and the level.
 std::string asJson(std::string_view what, std::span<const real::cluster::LogField> fields)
 {
     std::string line = "\"what\":" + boost::json::serialize(boost::json::string(what));

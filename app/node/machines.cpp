@@ -19,7 +19,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-/// Equal for two spellings of one host.
+/// Normalises a host name, so that two spellings such as "localhost" and "127.0.0.1" compare equal.
 std::string machineKey(std::string host)
 {
     std::ranges::transform(host, host.begin(), ascii::toLower);
@@ -33,7 +33,8 @@ const std::string& hostOf(const Lines& hosts, std::size_t member, bool spread)
                                  : hosts.back();
 }
 
-/// The members that a majority is counted of: those that `nodes` counts, or else all but spares.
+/// Returns the members that count towards a majority: the role whose size equals the parameter
+/// `nodes`, or else all members except spares.
 std::vector<NodeId> countedMembers(const node::Setup& setup)
 {
     std::vector<NodeId> all;
@@ -47,7 +48,8 @@ std::vector<NodeId> countedMembers(const node::Setup& setup)
     const auto* nodes = setup.parameters.find("nodes");
     if (nodes != nullptr && nodes->isNumber()) {
         for (const auto& member : setup.members) {
-            // The last role wins: routers come before the stores that they serve.
+            // If several roles have that size, take the last, because routers are listed before the
+            // stores that they serve.
             const auto& ids = byRole[member.role];
             all = static_cast<double>(ids.size()) == nodes->asReal() ? ids : all;
         }
@@ -66,7 +68,8 @@ std::vector<std::filesystem::path> ownModules()
     return files;
 }
 
-/// A program beside this one, with the flags that it needs for the protocol.
+/// Returns the shell command for the program `name` in this program's directory, with the flags
+/// that load the protocol's module.
 std::string localProgram(const InitOptions& requested, const char* name)
 {
     auto words = shellQuoted(std::filesystem::path(requested.program).replace_filename(name));
@@ -96,7 +99,8 @@ std::string portsComment(const Machine& machine)
                        fmt::join(control, ", "));
 }
 
-/// The second mkdir fails if the machine has a node of that name already.
+/// Returns the shell command that installs and starts a node as a systemd service. The second mkdir
+/// fails on purpose if the machine already has a node with that name.
 std::string serviceCommand(const std::string& folder, const std::string& name)
 {
     return fmt::format("sudo mkdir -p /etc/lightcone && sudo mkdir {1} && "
@@ -120,10 +124,12 @@ std::string backgroundCommand(const std::string& folder, const std::string& name
 
 void addRemoteCommands(const InitOptions& requested, const Machine& machine, Lines& lines)
 {
-    // The id keeps a new cluster away from the data of an earlier one.
+    // The folder's name includes the cluster id, so a new cluster never uses an earlier cluster's
+    // data.
     constexpr std::size_t idDigits = 8;
     const auto folder = requested.protocol + "-" + requested.id.substr(0, idDigits);
-    auto pack = "tar -chf - -C " + shellQuoted(requested.directory); // a module may be a link
+    // -h follows symbolic links, because a module may be a link.
+    auto pack = "tar -chf - -C " + shellQuoted(requested.directory);
     for (const auto& member : machine.members) {
         pack += " " + shellQuoted(member.name);
     }
@@ -135,7 +141,8 @@ void addRemoteCommands(const InitOptions& requested, const Machine& machine, Lin
     lines.push_back(fmt::format("{0} | ssh {1} 'mkdir -p {2} && tar -xof - -C {2}'", pack,
                                 machine.host, folder));
     for (const auto& member : machine.members) {
-        // Without -n, ssh would read the lines that were pasted after it. sudo needs a terminal.
+        // Without -n, ssh would consume the commands that the user pastes after this one. A service
+        // needs -t instead, because sudo needs a terminal.
         lines.push_back(
             fmt::format("ssh {} {} {}", requested.asService ? "-t" : "-n", machine.host,
                         shellQuoted(requested.asService ? serviceCommand(folder, member.name)

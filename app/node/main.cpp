@@ -58,13 +58,13 @@ Arguments listOf(const options::variables_map& given, const std::string& name)
     return given.count(name) != 0 ? given[name].as<Arguments>() : Arguments{};
 }
 
-/// Empty if the option is missing.
+/// Returns the option's value, or an empty string if the option is missing.
 std::string textOf(const options::variables_map& given, const std::string& name)
 {
     return given.count(name) != 0 ? given[name].as<std::string>() : std::string();
 }
 
-/// "key=value"
+/// Splits "key=value" at the first '='.
 std::pair<std::string, std::string> pairOf(const std::string& text, std::string_view what)
 {
     const auto equals = text.find('=');
@@ -189,7 +189,7 @@ void takeMembers(const options::variables_map& given, RawSettings& requested)
     }
 }
 
-/// Options override the configuration file.
+/// Applies the command-line options, which override the configuration file.
 void takeFlags(const options::variables_map& given, RawSettings& requested)
 {
     for (const auto& [name, into] :
@@ -285,9 +285,9 @@ private:
     int m_waits = 0;
 };
 
-/// Whether the error may be transient, so that the configuration need not change: a full disk, a
-/// port in use, or a name that does not resolve yet. An Error has only text, so this checks the
-/// system's message at its end.
+/// Returns true if the error may be transient, so that the configuration need not change. Examples
+/// are a full disk, a port in use, or a name that does not resolve yet. This function recognises
+/// them by the system's message at the end of the error's text.
 bool mayPass(const Error& error)
 {
     for (const auto reason : {ENOSPC, EDQUOT, EADDRINUSE, EADDRNOTAVAIL, EMFILE, ENFILE, ENOMEM}) {
@@ -320,8 +320,9 @@ Result<std::unique_ptr<real::cluster::Daemon>> openPatiently(boost::asio::io_con
     }
 }
 
-/// Each connection needs a file descriptor, and some must always remain for storage. The usual soft
-/// limit of 1,024 is only for programs that call select(), see systemd.exec(5).
+/// Raises the limit on open files, and limits the connections so that some file descriptors always
+/// remain for storage. The usual soft limit of 1,024 matters only to programs that call select();
+/// see systemd.exec(5).
 void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
 {
     constexpr rlim_t kept = 128;
@@ -335,13 +336,14 @@ void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
     if (::setrlimit(RLIMIT_NOFILE, &limit) != 0) {
         limit.rlim_cur = before;
     }
-    // The peer port and the control port share the rest.
+    // The peer port and the control port each get half of the remaining descriptors.
     const auto each = (std::max(limit.rlim_cur, 2 * kept) - kept) / 2;
     settings.maxConnections = std::min<std::size_t>(settings.maxConnections, each);
 }
 
-/// For any thread. Nothing is unwound: a step that is half done must not reach the disk, and the
-/// log is made for such an end.
+/// Ends the process when memory runs out; any thread may call this. Does not unwind the stack,
+/// because a half-finished step must not reach the disk. The log on disk is designed to survive
+/// such a crash.
 [[noreturn]] void endWithoutMemory()
 {
     constexpr std::string_view text = "lightcone-node: the node cannot continue: out of memory\n";
@@ -349,7 +351,7 @@ void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
     ::_exit(failed);
 }
 
-/// Adds the advice for the data directory's mark, if the directory has one.
+/// Appends repair advice to `why` if the data directory is marked as outdated.
 std::string withAdvice(const std::string& why, const Settings& settings)
 {
     using namespace real::cluster;
@@ -361,7 +363,7 @@ std::string withAdvice(const std::string& why, const Settings& settings)
         + adviceFor(diagnosisOfMark(identity->outdated), settings.repairAbilities());
 }
 
-/// Adds the next command to an error about the data directory.
+/// Appends the command that the operator should run next to an error about the data directory.
 Error withRepairHint(Error error, const Settings& settings, const std::string& again)
 {
     if (error.message.starts_with(settings.directory) && !mayPass(error)
@@ -376,7 +378,8 @@ Error withRepairHint(Error error, const Settings& settings, const std::string& a
 int serve(const Settings& settings, const std::string& again, const PasswordRedactor& passwords)
 {
     std::set_new_handler(endWithoutMemory);
-    static_cast<void>(std::signal(SIGPIPE, SIG_IGN)); // The reader of the log may end first.
+    // The process that reads the log output may exit before the node does.
+    static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
     auto plan = planOf(settings);
     if (const auto hasData = checkFirstStart(settings, again); !hasData) {
         return complain(hasData.error());
@@ -441,7 +444,7 @@ int serve(const Settings& settings, const std::string& again, const PasswordReda
     return status;
 }
 
-/// `verb`: nullptr runs the node.
+/// Runs the repair command `verb`, or runs the node itself if `verb` is nullptr.
 int run(const options::variables_map& given, const RepairCommand* verb,
         const PasswordRedactor& passwords)
 {
@@ -460,7 +463,8 @@ int run(const options::variables_map& given, const RepairCommand* verb,
         try {
             return serve(settings, again, passwords);
         } catch (const std::exception& error) {
-            // Such as a thread that the system has no memory for. The configuration is not wrong.
+            // For example, the system had no memory for a thread. Such a failure is not a
+            // configuration error.
             complain(fail(std::string("the node cannot continue: ") + error.what()));
             return failed;
         }
@@ -471,7 +475,7 @@ int run(const options::variables_map& given, const RepairCommand* verb,
     return fine;
 }
 
-/// Where the nodes of a new cluster run.
+/// Reads the options that say on which hosts the nodes of a new cluster run.
 void takeMachines(const options::variables_map& given, InitOptions& requested)
 {
     for (const auto& list : listOf(given, "host")) {
@@ -536,7 +540,8 @@ int init(const options::variables_map& given)
     return fine;
 }
 
-/// Whether the option's value may look as if it had a password. If not, it is wrong anyway.
+/// Returns true if the option's value must not be redacted, because a valid value can look like it
+/// contains a password. For any other option, such a value is invalid anyway.
 bool needsWholeValue(const std::string& option, const std::string& value)
 {
     if (option == "member") { // A member's name may be "password".
@@ -549,7 +554,8 @@ bool needsWholeValue(const std::string& option, const std::string& value)
         || option == "output" || std::filesystem::exists(value, ignored);
 }
 
-/// An error may repeat only a part of a value, in which no filter would know the password.
+/// Parses the options, and redacts passwords in their values at once. An error message may quote
+/// only a part of a value, in which a later filter could not recognise the password.
 options::variables_map readOptions(const Arguments& arguments,
                                    const options::options_description& known)
 {

@@ -69,7 +69,7 @@ OfflineDirectory readOffline(const RepairOptions& repair)
     offline.changes =
         harmfulChanges(protocol, disk, valueOf(real::cluster::storedParameters(files, directory)),
                        offline.parameters);
-    // A node must not boot on data that has another meaning.
+    // If the configuration has changed the meaning of the stored data, use an empty disk instead.
     const auto empty = protocol.makeDisk();
     offline.node = node::nodeOnDisk(protocol, settings.self, offline.setup,
                                     offline.cannotFollow() ? *empty : disk);

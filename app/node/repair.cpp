@@ -30,7 +30,7 @@
 namespace lightcone::node_program {
 namespace {
 
-/// Says what may be lost, and waits for the operator's word.
+/// Prints what may be lost, and asks the operator to confirm unless --yes was given.
 void agreeTo(const RepairOptions& repair, const std::string& loss)
 {
     std::cout << loss << '\n';
@@ -54,13 +54,14 @@ Result<void> keepConfiguration(const RepairOptions& repair, const OfflineDirecto
     return kept ? saveMembers(files, repair.settings.directory, offline.configured) : kept;
 }
 
-/// Ends with a line break, unless it is empty.
+/// Returns a line that warns that the log may have lost its end, or else an empty string.
 std::string unprovenEndText(const OfflineDirectory& offline)
 {
     return offline.data.unprovenEnd ? offline.data.unprovenEnd->message + ".\n" : "";
 }
 
-/// After readmit(), so that an interruption does not let the node start as if it had all its data.
+/// Accepts a log that may have lost its end. Call this after readmit(): in the other order, an
+/// interruption would let the node start as if it had all its data.
 Result<void> acceptUnprovenEnd(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     return offline.data.unprovenEnd ? acceptLogEnd(
@@ -68,7 +69,7 @@ Result<void> acceptUnprovenEnd(const RepairOptions& repair, const OfflineDirecto
                                     : Result<void>();
 }
 
-/// One line for each.
+/// Returns one line for each configuration change that the node refuses.
 std::string changesText(const OfflineDirectory& offline)
 {
     std::string text;
@@ -100,7 +101,9 @@ void printRow(std::string_view name, const std::string& text)
     std::cout << fmt::format("  {:8} {}\n", name, real::cluster::printable(text));
 }
 
-/// The log of a protocol that changes its members names them itself, whatever is configured.
+/// Returns true if recovery needs --alone, because the configured members differ from the stored
+/// members. A protocol with membership changes takes its members from its log, and ignores the
+/// configuration.
 bool needsAlone(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     return offline.before
@@ -237,7 +240,8 @@ void snapshot(const RepairOptions& repair)
         refuse("--output: expected a file outside the data directory, and not the "
                "configuration");
     }
-    // This program has no importers, so it cannot tell a log from other files.
+    // Overwrite only snapshots. This program has no log importers, so it cannot tell a log from a
+    // file that is safe to overwrite.
     if (const auto old = repair.force ? "" : headOfReplacedFile(repair.output);
         !old.empty() && !beginsLikeSnapshot(old)) {
         refuseToReplace(repair.output, "is not a snapshot");
@@ -289,8 +293,8 @@ void replace(const RepairOptions& repair)
                              asks ? "" : " The node " + text + ".", commandFor(repair, ""));
 }
 
-/// Fails if the cluster can serve without this member. Returns the names of the members that run
-/// with their data nevertheless.
+/// Exits with an error if the cluster can serve without this member. Otherwise returns the names of
+/// any members that are still running and have their data.
 std::vector<std::string> checkOthersAreDown(const RepairOptions& repair,
                                             const OfflineDirectory& offline)
 {
@@ -383,7 +387,8 @@ void recover(const RepairOptions& repair)
                                                       {settings.cluster, settings.self});
     auto done = storage ? (*storage)->commit(*writes) : storage.error();
     done = done ? (*storage)->close() : done;
-    // Last, so that an interrupted recovery does not let the node start with other members.
+    // Save the configuration last, so that an interrupted recovery does not let the node start with
+    // different members.
     if (done) {
         done = keepConfiguration(repair, offline);
     }
@@ -399,7 +404,7 @@ void recover(const RepairOptions& repair)
                                    "  lightcone-node replace --config MEMBER/node.toml");
 }
 
-/// "3 keys ("a", "b", "c")"
+/// Formats the number of keys and the first ten names, for example: 3 keys ("a", "b", "c").
 std::string keysText(const node::Rescue::Contents& contents)
 {
     constexpr std::size_t maxNamed = 10;
@@ -471,7 +476,8 @@ void unmark(const RepairOptions& repair)
                     + "If the other members have all the data, 'lightcone-node replace' loses "
                       "nothing.");
     }
-    // A copy from the middle of a replacement lacks more than its last writes.
+    // A backup that was taken during a replacement lacks more than its last writes, so the node
+    // stays in CatchingUp.
     auto next = offline.footing;
     next.without.clear();
     if (next.footing != node::Footing::CatchingUp) {

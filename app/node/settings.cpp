@@ -35,7 +35,7 @@ void read(TomlTable& table, const std::string& file, Texts texts)
     }
 }
 
-/// Reads a table that has nothing but these texts.
+/// Reads the string settings `texts` from the TOML table `name`, and refuses any other key.
 void readTable(TomlTable& root, std::string_view name, const std::string& file, Texts texts)
 {
     auto table = required(root.table(name));
@@ -129,8 +129,8 @@ void understandLog(const RawSettings& requested, Settings& settings)
     }
 }
 
-/// Determines this node's id and its listening addresses; by default those that the other members
-/// use.
+/// Determines this node's id and its listening addresses. By default, the node listens on the
+/// addresses at which the other members reach it.
 void resolveIdAndAddresses(const RawSettings& requested, Settings& settings)
 {
     if (!requested.id) {

@@ -15,26 +15,26 @@ namespace lightcone::cli {
 namespace {
 
 enum class ArgumentRole : std::uint8_t {
-    Plain, ///< a number, a time, an address, or one of some names
+    Plain, ///< a number, a time, an address, or a name from a fixed list
     Protocol,
-    Verbatim, ///< the user's own data, in which a password has a meaning
+    Verbatim, ///< the user's own data, so a password in it must not be redacted
     Input,
     Run, ///< an input, or the name of a lesson
-    Streamed, ///< the same, and the verb reads `-` while it arrives
+    Streamed, ///< like Run, but the subcommand reads `-` as a stream
     Output,
     BinaryOutput,
-    Printed, ///< an output that the verb prints unless a file is named
+    Printed, ///< an output that goes to stdout unless a file is named
 };
 
 struct ArgumentForm
 {
-    std::string_view verbs; ///< empty: all
+    std::string_view verbs; ///< the subcommands that the row applies to; empty means all
     std::string_view options;
     ArgumentRole role;
-    int position = -1; ///< among the positional words; -1: any
+    int position = -1; ///< the index among the positional arguments; -1 means any
 };
 
-/// The first row that fits counts.
+/// The role of each argument. The first matching row applies.
 constexpr ArgumentForm wordForms[]{
     {"import", "file", ArgumentRole::Input},
     {"check", "file", ArgumentRole::Streamed},
@@ -72,7 +72,8 @@ ArgumentRole roleOfWord(std::string_view verb, const options::option& word)
     return ArgumentRole::Plain;
 }
 
-/// The file of the lesson NAME or FOLDER/NAME. Any other word stays.
+/// Returns the file of the lesson that `word` names as NAME or FOLDER/NAME. Returns `word` itself
+/// if it names no lesson.
 std::string fileOfLesson(const std::string& word)
 {
     auto file = word;
@@ -117,7 +118,8 @@ std::string resolvedWord(const std::string& word, ArgumentRole role)
                                                                        : shown;
 }
 
-/// Once the standard input is copied, nobody can tell which file it was.
+/// Refuses an output that is the same file as the standard input. This check must run before the
+/// standard input is copied, because the copy does not show which file it came from.
 void checkStandardInputIsNoOutput(std::string_view verb, const std::vector<options::option>& words)
 {
     const bool isRead = std::ranges::any_of(words, [&](const options::option& word) {
@@ -172,7 +174,7 @@ void applyCommonForms(std::string_view verb, std::vector<options::option>& words
         return roleOfWord(verb, word) == ArgumentRole::Printed && word.value == Arguments{"-"};
     });
     checkStandardInputIsNoOutput(verb, words);
-    // `watch -` reads a cluster file to its end, but a log while it arrives.
+    // `watch -` reads a cluster file from stdin to its end, but must read a log as a stream.
     const bool followsLogs =
         verb == "watch" && std::ranges::any_of(words, [](const options::option& word) {
             return listsWord("logs command mapping format", word.string_key);

@@ -24,8 +24,9 @@ struct OutputSignature
     std::string_view signature;
 };
 
-/// A trace without a creator belongs to the subcommands that are listed for its RunInfo::origin.
-/// `import` and the window write the same origins, so both record themselves as the creator.
+/// The RunInfo::origin values that each subcommand writes. They identify the owner of a trace that
+/// records no creator. `import` and the window write the same origins, so both always record a
+/// creator.
 constexpr OutputSignature traceSignatures[]{
     {"run", "simulated"},
     {"run", trace::realSystemOrigin},
@@ -36,18 +37,18 @@ constexpr OutputSignature traceSignatures[]{
     {"watch", trace::watchedOrigin},
 };
 
-/// A report or a table is no log, although the importers accept one. So these subcommands may also
-/// replace each other's reports and tables.
+/// The subcommands that may overwrite each other's reports and tables. The importers would accept
+/// such a file as a log, but it needs no protection.
 constexpr std::string_view reportingVerbs =
     "explain show state when operations stats compare export experiment";
 
-/// The signature of a text is a pattern. The scenarios that `export` and `experiment` write have
-/// none, because they look like those that people write.
+/// Regular expressions that recognise each subcommand's text output. The scenarios that `export`
+/// and `experiment` write have no pattern, because they look like scenarios that users write.
 constexpr OutputSignature textSignatures[]{
     // The first lines of a shrunk scenario, in the wording of this release and of earlier ones.
     {"find", R"(\A# (Invariant violated|How this breaks): |\A# .*\n# This line fails: )"},
     {"find host test challenge", R"(\A# .*\n# Shrunk from )"},
-    // Jepsen's own histories have these keys in another order.
+    // The history that `load` writes. Jepsen's own histories have these keys in another order.
     {"load", R"(\A\{:process \w+, :type :invoke, :f :\S+, :time -?\d+, :index 0, )"},
     {"export show", R"(\A\{"format":"lightcone",)"},
     {"export", R"(\A\n\n.*\n(\S+) \{.*"\1":\d+.*\}\n)"}, // ShiViz
@@ -88,7 +89,7 @@ bool isOwnText(std::string_view verb, std::string_view text)
 
 bool hasLogLine(std::string_view text)
 {
-    // A date and time anywhere, the kernel's uptime, a leading level, or a JSON logger's keys.
+    // Matches a date and time, a kernel uptime, a leading log level, or a JSON logger's keys.
     constexpr std::string_view sign =
         R"((?m)\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d|^\[ *\d+\.\d+\] |)"
         R"(^\W?(TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|ALERT|FATAL)\b|)"
@@ -105,7 +106,8 @@ bool hasLogLine(std::string_view text)
     return false;
 }
 
-/// Also true for a rotated log, such as n1.log.2.zst or n1.log-20260301.
+/// Returns true if the file name looks like that of a log, including a rotated log such as
+/// n1.log.2.zst or n1.log-20260301.
 bool isNamedAsLog(const std::filesystem::path& file)
 {
     constexpr std::string_view ending =
@@ -119,7 +121,7 @@ Arguments runArgumentsOf(const Options& given)
     return given.list(given.verb() == "watch" ? "words" : "file");
 }
 
-/// Whether one wildcard, such as *.txt, could have matched both the file and an input.
+/// Returns true if one shell wildcard, such as *.txt, could have matched both `file` and an input.
 bool isSiblingOfInput(const Options& given, const std::filesystem::path& file)
 {
     return std::ranges::any_of(runArgumentsOf(given), [&](const std::filesystem::path input) {
@@ -130,8 +132,8 @@ bool isSiblingOfInput(const Options& given, const std::filesystem::path& file)
     });
 }
 
-/// The importers try any text as a log. So a text of unknown format counts only with more
-/// evidence.
+/// Returns true if the file looks like a log. The importers accept any text, so a file of unknown
+/// format counts only if it has a typical log line or is a sibling of an input.
 bool readsAsLog(const Options& given, const real::logs::InputFile& input)
 {
     using Status = real::logs::DetectedFormat::Status;
@@ -141,7 +143,8 @@ bool readsAsLog(const Options& given, const real::logs::InputFile& input)
             && (hasLogLine(input.text) || isSiblingOfInput(given, input.name)));
 }
 
-/// Returns why the subcommand may not replace the file, in words that continue the file's name.
+/// Returns why the subcommand may not overwrite the file, or nullopt if it may. The reason is
+/// printed after the file's name, for example "is a trace that 'run' did not record".
 std::optional<std::string> protectionOf(const Options& given, const std::string& path)
 {
     const auto head = given.has("force") ? "" : headOfReplacedFile(path);
@@ -180,7 +183,8 @@ void refuseIfProtected(const Options& given, const std::string& path)
     if (!reason) {
         return;
     }
-    // --force does not replace an input, so the error must not suggest it.
+    // --force cannot overwrite an input. So check for inputs first, with errors that do not suggest
+    // --force.
     for (const auto& scenario : given.list("scenario")) {
         refuseIfOutputIsScenario(path, "the output", scenario);
     }

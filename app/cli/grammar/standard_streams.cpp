@@ -21,7 +21,8 @@ namespace {
 
 std::string_view extensionOfInput;
 
-/// The copy and what is read from it must both fit into the memory.
+/// Returns the size limit for the standard input. The limit is half of the available memory,
+/// because both the copy of the input and the parsed data must fit.
 std::uint64_t maxInputBytes()
 {
     rlimit limit{RLIM_INFINITY, RLIM_INFINITY};

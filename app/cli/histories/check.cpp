@@ -32,7 +32,7 @@ using Clock = std::chrono::steady_clock;
 constexpr double defaultTimeout = 60;
 constexpr std::string_view defaultMemory = "1GB";
 
-/// Which order of a history file counts.
+/// Whether the operations of a history file are ordered by line, by timestamp, or in both ways.
 enum class HistoryOrder : std::uint8_t { Both, Lines, Time };
 
 struct CheckOptions
@@ -42,10 +42,10 @@ struct CheckOptions
     analysis::checkers::HistoryOptions history{};
     std::vector<std::string> initials{};
     double seconds = defaultTimeout;
-    std::string memory{}; ///< empty: the default
+    std::string memory{}; ///< the value of --memory; empty for the default
     std::size_t memoryBytes = 0;
     bool json = false;
-    bool several = false; ///< several files are checked, so the output names each
+    bool several = false; ///< true if several files are checked, so the output names each file
 };
 
 std::size_t bytesOf(const std::string& text)
@@ -81,7 +81,8 @@ int worseOf(int one, int other)
     return *std::max(std::ranges::find(bySeverity, one), std::ranges::find(bySeverity, other));
 }
 
-/// The --initial options that make an impossible history linearizable; empty if there are none.
+/// Returns the --initial options that would make a non-linearizable history linearizable, or an
+/// empty string if no such options exist.
 std::string initialsFor(CheckInput& input, analysis::checkers::ObjectModel model,
                         const analysis::checkers::SearchLimits& limits,
                         const LinearizabilityResult& result)
@@ -110,8 +111,9 @@ std::string initialsFor(CheckInput& input, analysis::checkers::ObjectModel model
     return fmt::format("{}", fmt::join(single, " "));
 }
 
-/// Sets the memory of a search, and returns it in words. The default leaves room in a small
-/// container, so that the search gives up before the system ends it.
+/// Sets the search's memory limit, and returns the limit as text, such as "500MB". The default is
+/// at most half of the free memory, so that in a small container the search gives up before the
+/// kernel kills the process.
 std::string allowMemory(const CheckOptions& requested, analysis::checkers::SearchLimits& limits)
 {
     limits.memory = requested.memoryBytes;
@@ -128,8 +130,10 @@ std::string allowMemory(const CheckOptions& requested, analysis::checkers::Searc
     return fmt::format("{}MB", megabytes);
 }
 
-/// Where times and lines disagree, judges by the times too. The error says that the verdict depends
-/// on the order. A violation stands if only the delays of a recorder speak against it.
+/// Checks the history again in timestamp order if its timestamps and its line order disagree. Exits
+/// with an error if the verdict depends on the order. As an exception, a violation in line order is
+/// kept if the recorder's delay between taking a timestamp and writing the line can explain the
+/// disagreement.
 void compareOrders(CheckReport& report, const CheckOptions& requested,
                    const analysis::checkers::SearchLimits& limits)
 {
@@ -139,7 +143,7 @@ void compareOrders(CheckReport& report, const CheckOptions& requested,
     const bool holds = byLines == VerdictStatus::Holds;
     using enum analysis::history::OrderDisagreement::Kind;
     if (!disagreement || (holds && disagreement->kind == OnlyByLines)) {
-        return; // the times allow every order that the lines allow
+        return; // Any linearization that is valid in line order is also valid in timestamp order.
     }
     report.disagreement = disagreement->sentence;
     if (byLines == VerdictStatus::NotChecked) {
@@ -237,7 +241,8 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
                                                        : statusOf(status);
 }
 
-/// The options of the search for an order imply its workload.
+/// Reads the options for checking a history. --model and --initial imply the linearizability
+/// workload, unless --workload is given.
 analysis::checkers::HistoryOptions historyOptionsOf(const Options& given)
 {
     analysis::checkers::HistoryOptions options;

@@ -31,14 +31,15 @@ using analysis::history::Operation;
 
 constexpr const char* nameOfStandardInput = "the standard input";
 
-/// By the first byte, which stays in the stream. Any other input needs no copy.
+/// Returns true if the first byte could begin a scenario or a compressed file. Does not consume the
+/// byte. Other input can be read directly from the stream, without a copy.
 bool mayBeScenarioOrPacked(std::istream& in)
 {
     return std::string_view("#c \r\n\xEF\x1F").find(static_cast<char>(in.peek()))
         != std::string_view::npos;
 }
 
-/// Takes nothing from the stream.
+/// Returns true if the first byte is that of a trace file. Does not consume the byte.
 bool beginsWithTrace(std::istream& in)
 {
     return in.peek() == std::istream::traits_type::to_int_type(trace::formats::fileMagic.front());
@@ -71,7 +72,8 @@ Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::strin
     return CheckInput{std::move(history), std::move(trace), damaged, name};
 }
 
-/// The stream may be a pipe: what is read to find the workload is kept, and read again.
+/// Reads a history from text. The stream may be a pipe, which cannot be rewound. So the bytes that
+/// are read to detect the workload are buffered and then parsed again.
 Result<CheckInput> ofText(std::istream& in, const std::string& name,
                           analysis::checkers::HistoryOptions options)
 {
@@ -139,8 +141,9 @@ CheckInput fromStdin(const analysis::checkers::HistoryOptions& options)
     return ofRecording(recordingIn(std::move(bytes), name), name, options);
 }
 
-/// Of a folder of Jepsen's, its history is read as if it had been named, with the model that
-/// Maelstrom was asked for.
+/// Reads the input from logs. For a Jepsen results folder, reads the folder's history as if the
+/// user had named that file, and takes the consistency model from Maelstrom's options in
+/// jepsen.log.
 CheckInput ofLogs(const std::string& path, const Options& given,
                   analysis::checkers::HistoryOptions options)
 {
@@ -177,7 +180,7 @@ CheckInput ofLogs(const std::string& path, const Options& given,
     return std::move(*input);
 }
 
-/// Whether a file that is no history as it stands is packed, or of a format that has a name.
+/// Returns true if the file is not a plain history, but is compressed or has a known log format.
 bool isForeignToCheck(const std::string& path)
 {
     std::ifstream in(std::filesystem::is_regular_file(path) ? path : "", std::ios::binary);
@@ -211,7 +214,8 @@ Datum valueOfWord(const std::string& word)
         : Datum(analysis::history::edn::toText(**value));
 }
 
-/// The position of the '=' in KEY=VALUE. A quoted string alone is a value without a key.
+/// Returns the position of the '=' in KEY=VALUE, or npos if there is no key. A single quoted
+/// string, such as "a=b", is a value without a key.
 std::size_t signIn(const std::string& word)
 {
     return word.starts_with('"') && word.find("\"=") == std::string::npos ? std::string::npos
@@ -302,7 +306,7 @@ std::string initialOption(const std::string& key, const Datum& value)
 {
     auto word = value ? analysis::history::plainTextOf(*value) : "nil";
     if (valueOfWord(word) != value && value) {
-        word = value->str(); // a text that looks like a number
+        word = value->str(); // Keep the quotes of a string that looks like a number.
     }
     word = (key.empty() ? "" : analysis::history::plainTextOf(key) + "=") + word;
     const bool isSimple = word.find_first_of(" \"'\\$`;&|<>()[]{}*?!#~\n\t") == std::string::npos;

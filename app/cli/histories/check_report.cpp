@@ -20,9 +20,8 @@ using analysis::history::History;
 using analysis::history::Operation;
 using analysis::history::OperationStatus;
 
-constexpr std::size_t maxPrintedOperations =
-    40; ///< the most operations of an order that are printed
-constexpr std::size_t maxListedKeys = 5; ///< keys in a list
+constexpr std::size_t maxPrintedOperations = 40; ///< the limit for printing a linearizable prefix
+constexpr std::size_t maxListedKeys = 5; ///< the max number of keys in a printed list
 
 struct OperationCounts
 {
@@ -121,7 +120,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
     }
 }
 
-/// Warns of weak evidence: a history without reads, or keys without an answered operation.
+/// Warns if the verdict says little: the history has no reads, or a key has no completed operation.
 void printEvidence(const CheckReport& report)
 {
     if (!analysis::checkers::observesAnyValue(report.input.history)) {

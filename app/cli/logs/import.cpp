@@ -31,13 +31,13 @@ constexpr std::size_t maxSummariesPrinted = 10;
 constexpr std::size_t maxRunsSummarised = 3;
 constexpr std::size_t maxNodesPrinted = 12;
 
-/// What became of a rule or an expectation.
+/// The result of checking one rule or one expectation against a log.
 struct LogFinding
 {
     std::string name;
     VerdictStatus status = VerdictStatus::NotChecked;
     std::string why{};
-    std::string rule{}; ///< its sentence
+    std::string rule{}; ///< the sentence that states the rule
     std::optional<trace::Logged> line{};
     bool isExpectation = false;
 
@@ -93,7 +93,9 @@ CheckedLog checkLog(NumberedRun numbered)
     return checked;
 }
 
-/// One run may lack a word that the others have. If all refuse the query, it is wrong.
+/// Checks the expectation against each run. A query may be invalid for one run only, because that
+/// run lacks a name that the other runs have. So the query is an error only if it is invalid for
+/// all runs.
 void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& logs)
 {
     using When = scenario::parser::Expect::Kind;
@@ -110,7 +112,7 @@ void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& 
             && !verdict.isVacuous();
         checked = checked || !isRefused;
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
-        // Only these end at an event that decides them.
+        // A single event decides only a violated `always` or `never`, or a fulfilled `eventually`.
         const bool hasEvent = verdict.isViolated()
             ? expectation.expect.kind == When::Always || expectation.expect.kind == When::Never
             : expectation.expect.kind == When::Eventually;
@@ -164,7 +166,7 @@ void printFinding(const LogFinding& finding)
                                  line->text.substr(0, line->text.find('\n'))));
     }
     for (const auto& text : {finding.why, finding.rule}) {
-        std::istringstream lines(text); // an explanation has one for each step
+        std::istringstream lines(text); // An explanation has one line per step.
         for (std::string each; std::getline(lines, each);) {
             printLogLine("    ", each);
         }
@@ -178,7 +180,8 @@ std::string shiftText(Duration shift)
         : toText(shift);
 }
 
-/// People bring a log because of what happened last. Those of many runs would hide the verdicts.
+/// Prints the summaries of the last episodes, because users usually care about how a log ends.
+/// Prints none if the log has many runs, because the summaries would bury the verdicts.
 void printSummaries(const CheckedLog& log, const Options& given)
 {
     const auto runs = given.has("run") ? 1 : log.numbered.total;
@@ -292,7 +295,7 @@ boost::json::value jsonOfCheckedLog(const CheckedLog& log)
     return object;
 }
 
-/// Of several runs, the first with the worst verdict is written.
+/// Writes the run with the worst verdict to `path`. If several runs tie, writes the first.
 void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
                    const Options& given)
 {
@@ -363,7 +366,8 @@ void checkImportOptions(const Options& given)
     if (given.has("mapping")) {
         read.push_back(given.get<std::string>("mapping"));
     }
-    // A run that was written into the folder before is no log.
+    // A trace that an earlier import wrote into the log folder is not an input, so -o may overwrite
+    // it.
     std::erase_if(read, [&](const std::string& file) { return file.ends_with(".lightcone"); });
     refuseIfOutputIsInput(given.find("output").value_or(""), "-o", read);
 }

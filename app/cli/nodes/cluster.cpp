@@ -30,7 +30,8 @@ void addClusterOptions(Options& given)
 
 namespace {
 
-/// Options override the cluster file.
+/// Opens the TLS configuration. Command-line options override the files that the cluster file
+/// names.
 real::cluster::TlsPtr tlsOf(const Options& given, real::cluster::TlsFiles files)
 {
     const std::string authority = given.has("authority") ? "authority" : "ca";
@@ -107,7 +108,8 @@ real::cluster::AdminPlan adminPlanOf(const Options& given, const std::string& wh
 {
     real::cluster::AdminPlan plan;
     plan.tls = client.tls;
-    plan.timeout = 4 * client.settings.timeout; // connection, TLS, greeting and question
+    // One timeout each for connecting, the TLS handshake, the hello and the request.
+    plan.timeout = 4 * client.settings.timeout;
     plan.hello = real::cluster::explorersHello(client.software, client.cluster, {});
     plan.hello.protocol = client.protocol;
     plan.hello.belongs.clusterId = client.clusterId;
@@ -135,7 +137,8 @@ Arguments filesOfCluster(const Options& given, const std::string& where)
             files.push_back(given.get<std::string>(option));
         }
     }
-    std::error_code ignored; // a pipe can be read only once
+    // Only a regular file is read here, because a pipe can be read only once.
+    std::error_code ignored;
     const auto file = std::filesystem::is_regular_file(where, ignored)
         ? real::cluster::TomlFile::read(where)
         : fail({});

@@ -17,14 +17,15 @@ namespace lightcone::cli {
 
 namespace {
 
-/// "2026-03-01T14:05:09.250000Z"; the run's own time if it has no time of day.
+/// Formats an instant as "2026-03-01T14:05:09.250000Z", or as the time since the start of the run
+/// if the trace has no wall-clock time.
 std::string feedTime(const trace::Trace& trace, Instant at)
 {
     const auto time = trace::timeOfDay(trace::startTimeOf(trace), at);
     return time ? trace::toIso(*time) : toText(at);
 }
 
-/// "14:05:09Z"
+/// Shortens a result of feedTime() to the time of day, such as "14:05:09Z".
 std::string shortFeedTime(const std::string& time)
 {
     return time.ends_with('Z') ? time.substr(time.find('T') + 1, 8) + "Z" : time;
@@ -43,17 +44,19 @@ void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog,
 {
     m_clock = clock;
     m_isLast = isLast;
-    // Events get new numbers when a live run drops old ones, but their time of day stays.
+    // Episodes are keyed by wall-clock time, because event numbers change when a live run drops its
+    // old events.
     std::map<std::string, PrintedLines> kept;
     for (const auto& episode : episodeLog.episodes) {
         auto key = fmt::format(
             "{} {} {}", feedTime(trace, episode.from), explain::episodes::toText(episode.kind),
             episode.kind == explain::episodes::EpisodeKind::Election ? "" : episode.name());
-        while (kept.contains(key)) { // several began at one instant
+        while (kept.contains(key)) { // Several episodes began at the same instant.
             key += '+';
         }
-        // The beginning of a sampled state moves once, from the newest event to its sample.
-        // Polls, steps and each later part of a run have a start, but the watch has only one.
+        // An alias finds an episode whose key has changed. The start time of a sampled state
+        // changes once, from the newest event to the time of the sample. Also, polls, steps and
+        // each later part of a run have their own Start episode, but the feed prints only one.
         const auto alias = episode.kind == explain::episodes::EpisodeKind::Start ? "start"
             : episode.open && episode.kind == explain::episodes::EpisodeKind::OfProtocol
                 && !episode.nodes.empty()
@@ -93,7 +96,7 @@ void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const 
                 || (isNew && !episode.symptoms.empty() && episode.consequences.empty()))
             && printedLines.printed.insert(text).second;
     };
-    // In a log, the title names the winner, which is news at once.
+    // In a log, an election's title names the winner, so a new title is printed without delay.
     const bool isUrgent = episode.kind == explain::episodes::EpisodeKind::Election
         && trace::capabilitiesOf(trace.about()).readsLines
         && !printedLines.printed.contains(description.title);
@@ -126,7 +129,7 @@ void EpisodeFeed::printIncident(const explain::incidents::Incident& incident,
     using explain::incidents::WorstImpact;
     auto text = textOf(incident, trace.about(), {},
                        [&](Instant at) { return shortFeedTime(feedTime(trace, at)); });
-    text.lines.clear(); // the feed has printed them as episodes
+    text.lines.clear(); // The feed has already printed these lines as episodes.
     auto body = fmt::format("{}\n", describe::printableLine(titleOf(text)));
     for (const auto& line : plainLinesOf(text, nullptr, false)) {
         body += fmt::format("{:13}{}\n", "", describe::printableLine(line));
@@ -152,7 +155,8 @@ void EpisodeFeed::printIncident(const explain::incidents::Incident& incident,
 void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episodeLog,
                                     const trace::Trace& trace)
 {
-    // Figures grow all the time. An outage is news again after 5 s, and whenever that doubles.
+    // Remove the numbers that change constantly, so that they do not cause a new status line. An
+    // outage is reported again after 5 s, and then each time its length doubles.
     auto steady = episodeLog;
     constexpr auto step = std::chrono::seconds(5);
     steady.status.outage =
@@ -167,7 +171,8 @@ void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episode
         m_presentSince = m_clock;
     }
     const auto sentences = explain::episodes::formatClusterStatus(episodeLog, trace.about(), {});
-    // Conditions have settled already, and the rest may never do so.
+    // Print changed conditions at once. They have already settled, and the rest of the status may
+    // never settle.
     const bool hasNews = std::exchange(m_conditions, conditions) != conditions
         && (m_asJson || m_printedPresent != present);
     if (!hasNews

@@ -9,7 +9,7 @@ namespace lightcone::cli {
 
 namespace {
 
-/// The lines that say whose faults are not known.
+/// Returns one line for each voting member whose active faults are unknown.
 std::string uncheckedIn(const real::cluster::ClusterHealth& health)
 {
     std::string lines;

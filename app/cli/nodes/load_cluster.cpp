@@ -50,7 +50,7 @@ void checkHasHistory(const node::Workload& workload, const std::string& protocol
     }
 }
 
-/// 0: as fast as answers come.
+/// Returns the request rate per second, or 0 if requests are sent as fast as responses arrive.
 double rateOf(const Options& given)
 {
     const auto rate = scenario::parser::parseRate(given.find("rate").value_or("max"));
@@ -70,7 +70,7 @@ LoadPlan planOf(const Options& given, const real::cluster::ClusterClient& cluste
     if (!given.has("duration") && operations == 0) {
         settings.push_back({"duration", "10s"});
     }
-    // A history of writes alone is always linearizable.
+    // Add reads to the default mix, because a history with only writes is always linearizable.
     const auto& requests = cluster.protocol().card().requests;
     const auto read = std::ranges::find(requests, true, &node::RequestCard::readOnly);
     if (!given.has("mix") && read != requests.end() && requests.front().name == "put") {
@@ -81,7 +81,8 @@ LoadPlan planOf(const Options& given, const real::cluster::ClusterClient& cluste
     if (given.has("key-prefix")) {
         prefix = given.get<std::string>("key-prefix");
     } else if (given.has("history")) {
-        // Values of an earlier load would look like writes that no client made.
+        // Use new keys, because values from an earlier load would look like writes that no client
+        // made.
         prefix = fmt::format("load{:08x}-", std::random_device{}());
     }
     const auto names = namesOf(cluster.welcome());
@@ -99,7 +100,7 @@ struct LoadSettings
 {
     std::uint32_t clients = 0;
     node::Loop loop = node::Loop::Closed;
-    double rate = 0; ///< operations per second; 0: as fast as answers come
+    double rate = 0; ///< operations per second; 0 means as fast as responses arrive
     std::uint64_t seed = 0;
 };
 
@@ -169,7 +170,8 @@ void print(const LoadSettings& settings, const LoadResult& result,
     std::cout << latencyRow("all", result.latency);
 }
 
-/// Keys that the user has named may have values already. The history begins with a write of each.
+/// Reads each key and records its value as an initial write in the history. Keys that the user has
+/// chosen may already have values.
 void recordInitialValues(boost::asio::io_context& context, const real::cluster::ClientPlan& where,
                          const node::Workload& workload, real::cluster::LoadHistory& history)
 {

@@ -21,7 +21,8 @@ namespace lightcone::cli {
 
 namespace {
 
-/// "HOST:PORT", or "HOST:PORT,HOST:PORT" with the control port.
+/// Parses a new member's addresses: "HOST:PORT" for the peer port, optionally followed by
+/// ",HOST:PORT" for the control port.
 real::cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
 {
     const auto comma = text.find(',');
@@ -40,8 +41,8 @@ real::cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
     return {{}, {}, first, control.text()};
 }
 
-/// Changes the members of a running cluster. Each step can be repeated, so the same command
-/// continues after an interruption.
+/// Changes the membership of a running cluster. Each step is idempotent, so repeating the command
+/// resumes an interrupted change.
 class MemberChange
 {
 public:
@@ -54,10 +55,11 @@ public:
     {
     }
 
-    /// `target` is the name of a spare or an address. `leaving` is removed first, if it is given.
+    /// Adds the member `target`, which is a spare's name or an address. If `leaving` is not empty,
+    /// removes that member first.
     void add(const std::string& target, const std::string& leaving = {})
     {
-        // Run the steps that can fail without changing the cluster first.
+        // First run the steps that can fail without changing the cluster.
         if (!leaving.empty()) {
             checkMajorityWithout(leaving);
         }
@@ -80,7 +82,8 @@ public:
     }
 
 private:
-    /// Health and greeting list the same members in the same order.
+    /// Returns the member's addresses. The health report and the welcome message list the members
+    /// in the same order, so one index applies to both.
     [[nodiscard]] real::cluster::MemberAddress addressOf(const std::string& name) const
     {
         const auto place = m_link.health().member(name) - m_link.health().members.data();
@@ -104,7 +107,7 @@ private:
         }
     }
 
-    /// Finds the member that is meant, or writes the folder of a new one.
+    /// Returns the existing member that `target` refers to, or writes the folder for a new member.
     real::cluster::MemberAddress prepare(const std::string& target, const std::string& leaving)
     {
         if (const auto* named = m_link.health().member(target)) {
@@ -160,8 +163,8 @@ private:
         return folders;
     }
 
-    /// Tells the first running member, which passes the roster on. So one node sees two competing
-    /// changes, and refuses the second.
+    /// Sends the roster change to the first running voter, which forwards it to the other members.
+    /// Two competing changes therefore reach the same node, which refuses the second.
     void announce(const real::cluster::Roster& roster, const std::string& except = {})
     {
         auto& admin = m_link.admin();

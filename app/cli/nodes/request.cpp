@@ -17,11 +17,12 @@ namespace lightcone::cli {
 
 namespace {
 
-/// Joins the shell's words to one text. Words with blanks stay together.
+/// Joins the command-line arguments into one request text. Quotes each value that is empty or
+/// contains whitespace.
 std::string joined(const std::vector<std::string>& words)
 {
     if (words.size() == 1) {
-        return words.front(); // "put x 1"
+        return words.front(); // The whole request is one argument, such as "put x 1".
     }
     std::string text;
     for (const auto& word : words) {

@@ -52,7 +52,8 @@ std::optional<std::int64_t> appliedByLeader(OperatorConnection& link, const std:
                                                            : std::nullopt;
 }
 
-/// The name of a follower that has applied this index. Empty if none has within 2 s.
+/// Returns the name of a follower that has applied the log up to `index`. Waits up to 2 s, and
+/// returns an empty string if no follower gets that far.
 std::string followerAt(OperatorConnection& link, std::int64_t index)
 {
     const auto deadline = real::cluster::steadyNow() + std::chrono::seconds(2);
@@ -70,13 +71,13 @@ std::string followerAt(OperatorConnection& link, std::int64_t index)
             return {};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
-        static_cast<void>(link.refresh()); // the next round tries again
+        static_cast<void>(link.refresh()); // If this fails, the next iteration tries again.
     }
 }
 
-/// A state with all writes that the answering node has applied. A node of 0.4 pauses while it
-/// encodes its state, and a leader that pauses is replaced. So the state comes from a follower if
-/// possible.
+/// Returns a state that includes all writes which `answerer` has applied. Prefers a follower's
+/// state: a node of release 0.4 pauses while it encodes its state, and a leader that pauses loses
+/// its leadership.
 Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Card& card,
                                        NodeId answerer, std::string& source)
 {
@@ -104,10 +105,11 @@ Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Car
 struct FetchedSnapshot
 {
     real::cluster::StoreSnapshot snapshot;
-    std::string source; ///< the member that it comes from
+    std::string source; ///< the member that supplied the snapshot
 };
 
-/// unsuited: the error if the state has no keys.
+/// Extracts the key-value store from a member's state. Exits with the error `unsuited` if the state
+/// has no store.
 FetchedSnapshot storeIn(const describe::Value& state, const real::cluster::ClusterHealth& health,
                         std::string source, const std::string& unsuited)
 {
@@ -125,7 +127,7 @@ FetchedSnapshot storeIn(const describe::Value& state, const real::cluster::Clust
     return {std::move(snapshot), std::move(source)};
 }
 
-/// What one member has applied, whether or not the cluster serves.
+/// Returns the store as one member has applied it. Works even if the cluster is unavailable.
 FetchedSnapshot readStoreOf(OperatorConnection& link, const std::string& name)
 {
     const auto& health = link.health();
@@ -146,7 +148,8 @@ FetchedSnapshot readStoreOf(OperatorConnection& link, const std::string& name)
     return storeIn(state, health, name, unsuited);
 }
 
-/// The node that answers a read has applied every write that was acknowledged before.
+/// Returns a store with all acknowledged writes. Sends a read first, because the node that responds
+/// to a read has applied every write that was acknowledged before the read.
 FetchedSnapshot readStore(OperatorConnection& link, std::string_view key = "snapshot")
 {
     const auto& health = link.health();
@@ -163,12 +166,12 @@ FetchedSnapshot readStore(OperatorConnection& link, std::string_view key = "snap
     return storeIn(state, health, std::move(source), unsuited);
 }
 
-/// Closes the cluster to all but new clients of this connection. They are many, so that their
-/// writes share commits.
+/// Makes the cluster refuse all clients except 64 new clients of this connection. The restore uses
+/// many clients so that their writes are committed in batches.
 void closeForRestore(OperatorConnection& link, real::cluster::ClusterClient& client)
 {
     constexpr std::size_t count = 64;
-    // A client's id shows with its first request.
+    // A client's id is known only after its first request, so each client sends a read.
     const auto read =
         required(requestFor(client, fmt::format("get {}", real::cluster::restoreKey)));
     std::vector<NodeId> ids;
@@ -264,7 +267,8 @@ int restoreCluster(const Arguments& arguments)
     OperatorConnection link(given, where);
     const std::string key(real::cluster::restoreKey);
     const bool isPartial = snapshot->entries.erase(key) != 0;
-    // An interrupted restore leaves a part of the snapshot, and nothing else.
+    // An interrupted restore leaves only a subset of the snapshot. Any other entry is the cluster's
+    // own data.
     const auto hasOwnData = [&](std::map<std::string, std::string> entries) {
         entries.erase(key);
         return !std::ranges::includes(snapshot->entries, entries);
@@ -279,7 +283,8 @@ int restoreCluster(const Arguments& arguments)
     const auto client = required(link.client());
     closeForRestore(link, *client);
     const auto reopen = [&] { required(execute(link.context(), *client, "delete " + key)); };
-    if (wasOpen && hasOwnData(readStore(link, key).snapshot.entries)) { // A client was quicker.
+    if (wasOpen && hasOwnData(readStore(link, key).snapshot.entries)) {
+        // A client wrote to the cluster just before it was closed.
         reopen();
         refuse(isNotNew);
     }

@@ -120,18 +120,20 @@ void printHealth(const real::cluster::ClusterHealth& health)
     }
 }
 
-/// Nodes that have just connected need about a second to compare their data.
+/// Waits up to 3 s while the nodes compare their data. Nodes that have just connected need about a
+/// second for the comparison.
 void awaitComparison(OperatorConnection& link)
 {
     const auto end = real::cluster::steadyNow() + std::chrono::seconds(3);
     while (link.health().problems.empty() && link.health().isComparing
            && real::cluster::steadyNow() < end) {
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
-        static_cast<void>(link.refresh()); // the last answers stay
+        static_cast<void>(link.refresh()); // If this fails, the previous responses stay valid.
     }
 }
 
-/// Goes on through outages, until the process is interrupted or its output is closed.
+/// Prints the cluster's health repeatedly, also during outages, until the process is interrupted or
+/// its output is closed.
 void watchHealth(OperatorConnection& link, bool asJson)
 {
     while (std::cout.flush()) {

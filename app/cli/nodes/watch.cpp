@@ -52,7 +52,8 @@ WatchedSession watchNodes(const Options& given, const std::string& where)
     return real::cluster::connect(plan, {});
 }
 
-/// The addresses belong to a real system if --system or their scheme says so.
+/// Starts watching the addresses in `where`. They belong to a real system, such as etcd, if
+/// --system or their URL scheme names that system.
 WatchedSession openWatch(const Options& given, const std::string& where)
 {
     const auto environment = [](const std::string& name) {
@@ -61,14 +62,16 @@ WatchedSession openWatch(const Options& given, const std::string& where)
     };
     const bool isUrl = where.find("://") != std::string::npos;
     std::vector<std::string> known;
-    // Two systems may have one scheme. Then the rest decides, such as the path of a page.
+    // Two systems may share a URL scheme. So try first the systems that accept the whole URL,
+    // including its path.
     auto all = real::systems::watchableSystems(environment);
     std::stable_partition(all.begin(), all.end(), [&](const auto& system) {
         return isUrl && real::systems::readEndpoints(system.id, where).has_value();
     });
     for (const auto& system : all) {
         known.push_back(system.id);
-        // The scheme alone selects the system, which then says what is wrong with the rest.
+        // Match only the scheme here, so that the selected system can report what is wrong with the
+        // rest of the URL.
         const auto endpoints =
             real::systems::readEndpoints(system.id, where.substr(0, where.find("://")) + "://host");
         if (given.has("system") ? given.get<std::string>("system") == system.id
@@ -102,7 +105,7 @@ WatchedSession openWatch(const Options& given, const std::string& where)
         : fail(fmt::format("expected HOST:PORT, or an address of {}", fmt::join(known, " or ")));
 }
 
-/// What the reader must know about the lines that follow; empty if they are whole and new.
+/// Returns a warning if the feed is incomplete or lags behind the nodes, or else an empty string.
 std::string limitsOfWatch(const session::FollowStatus& following)
 {
     using Kind = session::FollowStatus::Kind;
@@ -116,13 +119,14 @@ std::string limitsOfWatch(const session::FollowStatus& following)
     if (following.kind == Kind::PollsFirst) {
         return "only the nodes' status is polled until their steps have arrived";
     }
-    // Each doubling is news.
+    // Round the lag down to a power of two, so that the warning changes only when the lag doubles.
     const auto seconds = static_cast<std::uint64_t>(following.lag / std::chrono::seconds(1));
     return seconds == 0 ? ""
                         : fmt::format("at least {} s behind the nodes", std::bit_floor(seconds));
 }
 
-/// Goes on through outages, until the time is over, the output is closed or all logs have ended.
+/// Prints episodes as they happen, also during outages, until `lasts` has passed, the output is
+/// closed or all logs have ended.
 Result<void> printEpisodes(session::Session& watched, Duration lasts, const Options& given)
 {
     using Clock = std::chrono::steady_clock;
@@ -195,7 +199,8 @@ int watchCluster(const Arguments& arguments)
     const auto record = given.find("record");
     if (record) {
         refuseIfOutputIsInput(*record, "--record", where);
-        if (!isWrittenDirectly(*record)) { // fail now, not after hours
+        // Fail now if the file cannot be written, not after hours.
+        if (!isWrittenDirectly(*record)) {
             required(OutputFile::open(*record));
         }
     }
@@ -205,7 +210,8 @@ int watchCluster(const Arguments& arguments)
     std::optional<InterruptGuard> interrupts;
     if (record) {
         interrupts.emplace(InterruptGuard::SecondSignal::EndsProgram);
-        // A hangup also ends the reader of a pipe, and the recording must still be saved.
+        // When the terminal closes, the process that reads our output exits too. Ignore SIGPIPE, so
+        // that the trace is still saved.
         std::signal(SIGPIPE, SIG_IGN);
     }
     auto printed = printEpisodes(*watched, lasts, given);

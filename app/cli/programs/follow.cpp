@@ -15,7 +15,7 @@ namespace {
 
 using real::programs::ValueStep;
 
-/// The lines of the tree that lead to a step.
+/// Returns the tree-drawing characters, such as "│  └─ ", that precede the step at `place`.
 std::string branchesTo(const std::vector<ValueStep>& steps, std::size_t place)
 {
     std::string lines;

@@ -26,14 +26,14 @@ namespace {
 
 constexpr std::size_t maxViolationsShown = 10;
 
-/// A number, with or without its unit.
+/// Parses a number that may be followed by `unit`.
 std::optional<double> numberWith(std::string_view text, std::string_view unit)
 {
     text.remove_suffix(text.ends_with(unit) ? unit.size() : 0);
     return trace::parsedNumber<double>(text);
 }
 
-/// "5%" or "0.05"
+/// Parses the option as a probability, written as "5%" or "0.05".
 double chanceOf(const Options& given, const std::string& option)
 {
     const auto text = given.get<std::string>(option);
@@ -234,7 +234,8 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
     }
     for (std::size_t i = 0; i < std::min(violations.size(), maxViolationsShown); ++i) {
         const auto& violation = violations[i];
-        const bool named = !violation.explanation.anomaly.empty(); // in its text
+        // The text of a violation with an anomaly already names that anomaly.
+        const bool named = !violation.explanation.anomaly.empty();
         std::cout << fmt::format(
             "  {}{}{}\n{}", named ? "" : "'" + violation.rule + "' is violated: ", violation.text,
             eventLocationText(*run.trace, violation.event), explanationText(violation.explanation));

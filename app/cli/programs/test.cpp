@@ -23,13 +23,13 @@ namespace {
 constexpr int testUndecided = 2;
 constexpr int testBroke = 255;
 
-/// A flag of Maelstrom and the setting of a cluster line that it gives.
+/// A Maelstrom flag, and the setting in a scenario's cluster line that the flag maps to.
 struct MaelstromFlag
 {
     const char* name;
     const char* setting;
     const char* usual;
-    const char* unit; ///< of a plain number
+    const char* unit; ///< the unit of a value that is a plain number
     const char* help;
 };
 
@@ -73,7 +73,7 @@ void addTestOptions(Options& given)
     given.addPositionalList("arguments");
 }
 
-/// The names of --nodes-file, --nodes and --node together.
+/// Returns the node names from --nodes-file, --nodes and --node, combined.
 std::vector<std::string> namedNodes(const Options& given)
 {
     constexpr std::size_t longestFile = 64'000;
@@ -143,7 +143,7 @@ real::support::process::Program testProgram(const Options& given)
     if (name.empty()) {
         refuse("expected --bin with the program to test, such as --bin ./node.py");
     }
-    // Maelstrom looks for a file in this folder, and not in PATH.
+    // Maelstrom looks for the program in the current directory, not in PATH.
     std::error_code ignored;
     const bool here =
         name.find('/') == std::string::npos && std::filesystem::is_regular_file(name, ignored);
@@ -167,8 +167,8 @@ real::programs::ProgramSettings testSettings(const Options& given)
     return settings;
 }
 
-/// A web page can turn the first hyphen of a flag into a dash. Maelstrom then runs without the
-/// flag, and says nothing.
+/// Warns of arguments that start with an en dash or em dash. A flag that is copied from a web page
+/// can have a dash in place of its hyphens, and Maelstrom then silently runs without the flag.
 void warnOfDashes(const Arguments& arguments)
 {
     for (const auto& word : arguments) {
@@ -180,7 +180,8 @@ void warnOfDashes(const Arguments& arguments)
     }
 }
 
-/// The file of --record, or a new one in the folder where Maelstrom keeps its runs.
+/// Returns the path for the trace: the value of --record, or else a new file in store/WORKLOAD,
+/// where Maelstrom keeps its runs.
 std::string recordOfTest(const Options& given, const real::programs::ProgramSettings& settings)
 {
     if (given.has("record")) {

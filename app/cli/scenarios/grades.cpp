@@ -25,7 +25,7 @@ struct GradedFile
     Result<lessons::Grades> grades;
 };
 
-/// A folder stands for the .scenario files below it, except the lesson.
+/// Expands each folder in `paths` to the .scenario files below it, except the lesson's own file.
 Arguments sessionFilesIn(const Arguments& paths, const std::string& lesson)
 {
     namespace fs = std::filesystem;
@@ -70,7 +70,7 @@ std::string resultOf(const TaskGrade& grade)
                                                              : "not solved";
 }
 
-/// The grades of one lesson in each format.
+/// Prints the grades for one lesson in each output format.
 class GradeReport
 {
 public:

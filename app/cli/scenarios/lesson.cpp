@@ -49,8 +49,8 @@ std::string_view word(ScheduledText::Kind kind)
     return "";
 }
 
-/// The scenario's texts in another language. A file without a translation is an error here: nobody
-/// would see why the texts are English.
+/// Loads the translation of the scenario's texts. A missing translation is an error here, because
+/// the user would otherwise get English texts without an explanation.
 scenario::parser::ScenarioTranslation narrationOf(const std::string& file,
                                                   const std::string& language)
 {
@@ -102,7 +102,8 @@ void tell(const session::Recording& recording, const std::string& title, const O
     }
 }
 
-/// Tells the recording that comes with the lesson, and starts no program.
+/// Prints a lesson about a real system from the trace that ships with the lesson. Starts no
+/// program.
 int tellRealLesson(const session::RealSystemLesson& lesson, const Options& given,
                    const scenario::parser::ScenarioTranslation& narration)
 {

@@ -17,7 +17,8 @@ namespace {
 
 namespace json = boost::json;
 
-/// A duration in nanoseconds, or the name of another parameter.
+/// Converts the bound of a parameter's range to JSON. A duration becomes nanoseconds, and a bound
+/// that refers to another parameter becomes that parameter's name.
 json::value toJson(const node::RangeEnd& end)
 {
     return std::visit(
@@ -125,7 +126,7 @@ void print(const node::Card& card)
         if (parameter.forOldSteps) {
             continue;
         }
-        // The mistakes have their own list.
+        // The values of `mistake` are the injected bugs, which are listed separately.
         const auto values = parameter.name == "mistake" ? "" : node::valuesText(parameter);
         std::cout << "    " << parameter.name << '=' << describe::toText(parameter.byDefault)
                   << (values.empty() ? "" : " (" + values + ")") << "  " << parameter.text << '\n';

@@ -72,7 +72,8 @@ std::string scenarioTextFor(const std::string& word, const Overrides& overrides,
         return text;
     }
     checkHasNoEnd(text, word);
-    const auto parsed = scenario::parser::parseScenario(text); // it also reads UTF-16
+    // Use the parser's copy of the text, because the parser also decodes UTF-16.
+    const auto parsed = scenario::parser::parseScenario(text);
     return parsed ? fmt::format("{}{}at {} stop\n", parsed->text,
                                 parsed->text.ends_with('\n') ? "" : "\n", toScenarioText(*length))
                   : text;
@@ -93,7 +94,7 @@ scenario::parser::PlanPtr planFor(const Options& given, const std::string& word,
 void refuseScenario(const Options& given, const std::string& file, const Error& error,
                     const Overrides& overrides)
 {
-    std::error_code ignored; // a pipe cannot be read again
+    std::error_code ignored; // Listing all errors needs a second read, which a pipe does not allow.
     if (error.line == 0 || error.file != file || !std::filesystem::is_regular_file(file, ignored)) {
         refuse(error);
     }

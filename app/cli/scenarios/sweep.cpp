@@ -40,7 +40,7 @@ SweepRequest sweepRequestOf(const Options& given, const scenario::parser::Plan& 
             columnsOf("while"), columnsOf("end")};
 }
 
-/// The name of the broken invariant, or the failed line.
+/// Returns "passed", or describes the first violated invariant or failed scenario line.
 std::string verdictOf(const SweepRow& row)
 {
     if (row.failures.empty()) {

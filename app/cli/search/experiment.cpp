@@ -57,7 +57,7 @@ void addExperimentOptions(Options& given)
     given.addPositionalList("experiment");
 }
 
-/// Nothing unless the text is a whole number.
+/// Parses the whole text as a non-negative integer. Returns nullopt if that fails.
 std::optional<std::size_t> countIn(std::string_view text)
 {
     std::size_t count = 0;
@@ -196,7 +196,7 @@ ExperimentResults mergedResults(const Options& given)
     return std::move(*results);
 }
 
-/// Empty if no file is wanted.
+/// Returns the format in which the results are written, or an empty string if none was requested.
 std::string resultsFormatOf(const Options& given)
 {
     const auto output = given.find("output");
@@ -268,7 +268,7 @@ int exitStatusOfResults(const ExperimentResults& results, const Options& given)
                                                                  : exitSuccess;
 }
 
-/// `--measure p99,throughput` makes one experiment for each.
+/// Runs and prints one experiment for each metric in a list such as `--measure p99,throughput`.
 int printEachMeasure(const Options& given, const std::string& list)
 {
     std::vector<ExperimentResults> resultses;
@@ -305,7 +305,8 @@ int runExperiment(const Arguments& arguments)
     const auto measure = given.find("measure");
     const bool onlyPrints =
         format.empty() && !given.has("json") && !given.has("merge") && !given.has("scenario-of");
-    // A comma in a query stands within brackets or quotes.
+    // A comma separates metrics unless the value has brackets or quotes. In that case the comma may
+    // be part of a query.
     if (onlyPrints && measure && measure->find(',') != std::string::npos
         && measure->find_first_of("([{\"") == std::string::npos) {
         return printEachMeasure(given, *measure);

@@ -65,7 +65,7 @@ void readStrategy(const Options& given, SearchGoal& search)
     }
 }
 
-/// What is the same in all runs of a systematic search.
+/// Returns the remarks that list what a systematic search keeps constant in all runs.
 std::vector<std::string> notVaried(const search::find::Coverage& coverage)
 {
     return {fmt::format("the protocol's own random choices, such as timeouts, backoffs, node "
@@ -76,7 +76,7 @@ std::vector<std::string> notVaried(const search::find::Coverage& coverage)
             "the scenario's latency, loss and reorder settings did not apply"};
 }
 
-/// What a systematic search has excluded, and within which bounds.
+/// Describes which runs a systematic search has ruled out, and within which bounds.
 std::string coverageText(const Findings& findings, const SearchGoal& goal)
 {
     const auto& coverage = findings.coverage;
@@ -111,7 +111,8 @@ std::string coverageText(const Findings& findings, const SearchGoal& goal)
                           : "a message that is not late takes at most " + toText(goal.delay));
 }
 
-/// What the search has added by itself, and what it has left out.
+/// Returns remarks on the settings, faults and requests that the search added automatically, and on
+/// what the search left out.
 std::vector<std::string> remarksOn(const Findings& findings)
 {
     const auto& needs = findings.needs;
@@ -198,7 +199,7 @@ SearchGoal searchOf(const Options& given)
     return search;
 }
 
-/// found.scenario, found-2.scenario, …
+/// Returns the file name for the n-th finding: found.scenario, found-2.scenario, and so on.
 std::string fileFor(const std::string& first, std::size_t number)
 {
     if (number == 1 || isWrittenDirectly(first)) {
@@ -243,7 +244,7 @@ void print(const Findings& findings, const std::vector<std::string>& files)
         }
     }
     if (findings.steps == 0 && !findings.list.empty()) {
-        return; // nothing was searched
+        return; // No search has run, so there are no statistics to print.
     }
     std::cout << fmt::format(
         "{}: {}{}, {}\n",
@@ -331,7 +332,8 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
         refuse("is a trace: --set and --seed apply only to scenarios", file);
     }
     const auto recording = required(session::openRecording(file));
-    // A simulated run is repeated exactly, unless this build behaves otherwise.
+    // The scenario in a simulated trace repeats the run exactly, unless this build behaves
+    // differently from the build that recorded the trace.
     const auto parsed = scenario::parser::parseScenario(recording.trace->about().scenario, file);
     const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
     return SearchedRun{plan ? *plan : nullptr, recording.trace};

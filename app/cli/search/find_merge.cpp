@@ -16,15 +16,15 @@ namespace lightcone::cli {
 
 namespace {
 
-/// The sum of a campaign's jobs.
+/// The combined results of all jobs of a search campaign.
 struct CampaignTotals
 {
     std::map<std::pair<std::string, std::string>, boost::json::object>
-        found; ///< by protocol and breach
+        found; ///< keyed by protocol and violation
     std::uint64_t runs = 0;
     std::uint64_t steps = 0;
 
-    /// Boost.JSON throws where the file has something else than a result.
+    /// Adds one job's result file. Boost.JSON throws if the file is not a valid result.
     void add(std::istream& file)
     {
         const auto job = boost::json::parse(file);

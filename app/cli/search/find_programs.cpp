@@ -19,7 +19,7 @@ namespace lightcone::cli {
 
 namespace {
 
-/// While it exists, Ctrl+C ends the work with the smallest run so far.
+/// While this object exists, Ctrl+C stops the work and keeps the smallest failing run found so far.
 struct InterruptibleWork
 {
     ProgressLine shown;
@@ -69,20 +69,21 @@ boost::json::object jsonOfSize(const real::programs::RunSize& size)
     return {{"nodes", size.nodes}, {"requests", size.requests}, {"faults", size.faults}};
 }
 
-/// Where a failed run is recorded: beside the scenario's file. Empty if there is no such file.
+/// Returns the path for the trace of a failed run, next to the scenario file. Returns an empty
+/// string if the scenario is not written to a regular file.
 std::string recordingBeside(const std::string& file)
 {
     return !file.empty() && !isWrittenDirectly(file) ? file + ".lightcone" : "";
 }
 
-/// Empty if no failed run is recorded.
+/// Returns the path for the trace of the shrunk run, or an empty string if no trace is written.
 std::string recordingOf(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
     return shrunk.failing ? recordingBeside(file) : "";
 }
 
-/// A scenario within the program's folder names that folder relatively, so that a copy of the
-/// project runs its own program.
+/// Makes the scenario's `folder` setting relative if `file` is inside the program's folder. A copy
+/// of the project then runs its own program, not the original's.
 std::string withRelativeFolder(const std::string& text, const std::string& file)
 {
     auto scenario = scenario::parser::parseScenario(text);
@@ -106,7 +107,7 @@ std::string withRelativeFolder(const std::string& text, const std::string& file)
     return boost::replace_first_copy(text, before, toText(scenario->cluster));
 }
 
-/// Also updates the scenario in `shrunk` to the written text.
+/// Writes the shrunk scenario and its trace, and updates `shrunk.scenario` to the written text.
 Result<void> writeShrunk(real::programs::ShrinkResult& shrunk, const std::string& file)
 {
     shrunk.scenario = withRelativeFolder(shrunk.scenario, file);
@@ -145,13 +146,15 @@ void checkOutput(const std::optional<std::string>& path,
     auto parts = program.arguments;
     parts.push_back(program.file.string());
     for (const auto& part : parts) {
-        const auto value = part.substr(part.find('=') + 1); // of --option=FILE
+        const auto value = part.substr(part.find('=') + 1); // the FILE of --option=FILE
         if (isSameFile(*path, program.folder / part) || isSameFile(*path, program.folder / value)) {
             refuse(fmt::format("is part of the program: expected another file for {}", option),
                    *path);
         }
     }
-    if (!isWrittenDirectly(*path)) { // the reader of a pipe would take a trial for the whole file
+    // Check early that the file can be written. Skip a pipe, whose reader would see the end of the
+    // file when this test closes the pipe.
+    if (!isWrittenDirectly(*path)) {
         required(OutputFile::open(*path));
     }
 }

@@ -57,7 +57,7 @@ std::string valueText(Unit unit, const std::optional<double>& value)
     return value ? valueText(unit, *value) : "–";
 }
 
-/// The difference of the right run: "+12", "-3.1 ms", "÷ 21".
+/// Formats how the right run's value differs from the left run's: "+12", "-3.1 ms" or "÷ 21".
 std::string differenceText(const ComparedRow& row)
 {
     if (!row.left.value || !row.right) {
@@ -195,7 +195,7 @@ void printOwnEpisodes(const RunComparison& comparison)
     }
 }
 
-/// With the figures of the states.
+/// Returns the rows of the metrics table, including the metrics that are measured from node states.
 std::vector<ComparedRow> comparedRows(const RunComparison& comparison)
 {
     std::array totals{comparison.sides[0].totals, comparison.sides[1].totals};
@@ -205,7 +205,7 @@ std::vector<ComparedRow> comparedRows(const RunComparison& comparison)
     return analysis::metrics::compareTotals(totals[0], totals[1]);
 }
 
-/// Right-aligned; counts characters, not bytes.
+/// Right-aligns the text in a column. The width counts characters, not bytes.
 std::string padded(const std::string& text, std::size_t width)
 {
     const auto letters = charactersIn(text);
@@ -337,8 +337,8 @@ boost::json::object toJson(const ComparedRun& left, const ComparedRun& right,
     return whole;
 }
 
-/// Opens a file, or runs a scenario with other settings. Of a single file, --set changes the right
-/// side only.
+/// Opens a trace, or runs a scenario with changed settings, for one side of the comparison. If only
+/// one file is given, --set applies to the right side only.
 ComparedRun openSide(const Options& given, const std::string& file, const std::string& side)
 {
     const bool takesSet = given.list("file").size() == 2 || side == "right";
@@ -358,7 +358,7 @@ ComparedRun openSide(const Options& given, const std::string& file, const std::s
 void printComparison(const ComparedRun& left, const ComparedRun& right, const Options& given,
                      std::optional<Duration> timeout)
 {
-    // Only a cancellation is an error.
+    // alignRuns() fails only if it is cancelled, which cannot happen here.
     auto aligned = explain::compare::alignRuns(session::RunPrefix::from(left.recording),
                                                session::RunPrefix::from(right.recording))
                        .value();

@@ -24,7 +24,7 @@
 namespace lightcone::cli {
 namespace {
 
-/// Nothing for an incident that is not to be measured.
+/// Returns an incident's cost table, or nullopt if the incident is not to be measured.
 using CostTableLookup = std::function<std::optional<explain::incidents::CostTable>(
     const explain::incidents::Incident&)>;
 
@@ -179,7 +179,9 @@ ExplainedRange explainedRangeOf(const Options& given)
     return range;
 }
 
-/// What reaches into the range is told whole. Story::episodes stay, because incidents number them.
+/// Removes the outages, stalls and outline entries that do not overlap the range. An entry that
+/// overlaps is kept whole. EpisodeLog::episodes stays unchanged, because incidents refer to
+/// episodes by index.
 void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episodeLog,
                      explain::incidents::RunOutline& outline)
 {
@@ -196,7 +198,8 @@ void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episod
     });
 }
 
-/// What `run` says about the lines of a scenario. Lost writes have no line, and are episodes.
+/// Returns the warnings about scenario lines that the `run` subcommand prints. Omits the warnings
+/// about lost writes, which have no line and are shown as episodes.
 std::vector<scenario::interpreter::RunWarning> remarksOnLines(const session::Recording& recording)
 {
     auto remarks = recording.run ? recording.run->warnings()
@@ -212,7 +215,8 @@ std::vector<analysis::checkers::Verdict> failuresOfLines(const session::Recordin
                          : std::vector<analysis::checkers::Verdict>();
 }
 
-/// A story is misread by somebody who believes that the scenario ran as it is written.
+/// Prints the warnings and failures of the scenario's lines. Without them, the user would assume
+/// that the scenario ran as written, and misread the explanation.
 void printLineOutcomes(const session::Recording& recording)
 {
     const auto remarks = remarksOnLines(recording);

@@ -46,7 +46,8 @@ std::string formatNames()
     return names + "svg, html, report, scenario, link";
 }
 
-/// The format that a file's extension names. ".json" is our own, although Chrome's has it too.
+/// Returns the export format for a file's extension. ".json" selects Lightcone's own format,
+/// although Chrome's trace format has the same extension.
 std::optional<std::string> formatOfFile(const std::filesystem::path& file)
 {
     auto extension = ascii::lowerCase(file.extension().string()).erase(0, 1);
@@ -124,7 +125,7 @@ void checkOptionsOfLink(const Options& given)
     required(web::siteAddressOf(siteOf(given)));
 }
 
-/// An option that would have no effect is an error.
+/// Refuses options that would have no effect in the chosen format.
 void checkOptions(const Options& given)
 {
     const auto format = given.get<std::string>("to");
@@ -304,13 +305,15 @@ void writeScenario(std::ostream& out, const std::string& text, const Options& gi
     if (text.empty()) {
         refuse("--to scenario: expected a run that was made from a scenario");
     }
-    // The other branches of a saved session repeat its opening comments.
+    // A saved session repeats its opening comments in its other branches. So --no-solutions also
+    // removes those branches.
     out << (given.has("no-solutions")
                 ? scenario::parser::withoutSolutions(session::withMetadata(text, {}))
                 : text);
 }
 
-/// The link opens at --until, or else where the session was saved.
+/// Writes a link to the run. The link opens at --until, or else at the event where the session was
+/// saved.
 void writeLink(std::ostream& out, const trace::Trace& trace, const Options& given)
 {
     auto text = trace.about().scenario;
@@ -326,7 +329,8 @@ void writeLink(std::ostream& out, const trace::Trace& trace, const Options& give
     out << required(web::linkTo({siteOf(given), resources(), text})) << '\n';
 }
 
-/// A page of a run that went wrong is still written, because it can show why.
+/// Warns of typos and failed lines in the scenario. They are not errors, because the exported page
+/// can show why the run went wrong.
 void warnOfLesson(const session::Recording& recording)
 {
     if (!recording.run) {

@@ -36,7 +36,7 @@ std::string outcomeOf(const RequestRow& row)
                                 : describe::enumeratorName(describe::nameOf(row.request.answer));
 }
 
-/// With the card's word for a failure.
+/// Returns the request's outcome. For a failure, returns the text that the protocol's card defines.
 std::string resultOf(const RequestRow& row, const trace::RunInfo& about)
 {
     return row.request.outcome == analysis::requests::Outcome::Failed
@@ -71,7 +71,7 @@ void printCauses(const RequestRow& row, const trace::RunInfo& about)
     }
 }
 
-/// For a request of imported spans.
+/// Prints the time that a request spent in each service. Applies only to imported tracing spans.
 void printServices(const RequestRow& row, const trace::Trace& trace)
 {
     if (!trace::capabilitiesOf(trace.about()).readsLines) {
@@ -138,7 +138,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     }
 }
 
-/// Times are nanoseconds, as in JSON.
+/// Prints the rows as CSV. Times are in nanoseconds, as in the JSON output.
 void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
 {
     using describe::csvField;

@@ -59,7 +59,8 @@ void printOperations(const RunTotals& totals)
     if (totals.staleReads > 0) {
         std::cout << fmt::format("  {} of the reads returned a stale value\n", totals.staleReads);
     }
-    // The patience follows the latency, so earlier outages can be shorter than it is now.
+    // The outage threshold adapts to the latency, so an earlier outage can be shorter than the
+    // final threshold. The threshold is then not printed.
     const bool fitsAll = std::ranges::all_of(totals.outages, [&](const auto& interval) {
         return interval.to - interval.from > totals.outageThreshold;
     });
@@ -110,7 +111,7 @@ void printNodes(const RunTotals& totals, const trace::RunInfo& about)
     }
 }
 
-/// Of many links, only the busiest are printed.
+/// Prints the utilisation of each resource. Lists only the ten busiest links.
 void printUtilisation(std::span<const trace::UtilisationTotal> all, const trace::RunInfo& about)
 {
     constexpr std::size_t maxLinks = 10;
@@ -152,7 +153,7 @@ boost::json::array utilisationJson(std::span<const trace::UtilisationTotal> all,
     return json;
 }
 
-/// Numbers that the protocol's state contains.
+/// Prints the maximum of each numeric field in the protocol's state, and the node that reached it.
 void printLevels(const RunTotals& totals, const trace::RunInfo& about)
 {
     const auto& levels = totals.stateMetrics.levels;
@@ -189,8 +190,8 @@ void print(const std::string& file, const session::Recording& recording, const R
     printLevels(totals, about);
 }
 
-/// In HdrHistogram's format, for other tools: value in milliseconds, percentile, total count, 1 /
-/// (1 - percentile).
+/// Prints the latency distribution in HdrHistogram's format, for use in other tools. The columns
+/// are the value in milliseconds, the percentile, the total count, and 1/(1-percentile).
 void printPercentiles(const Histogram& latency)
 {
     std::cout << fmt::format("{:>12} {:>14} {:>10} {:>14}\n\n", "Value", "Percentile", "TotalCount",
@@ -291,7 +292,7 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
         {"levels", std::move(levels)}};
 }
 
-/// The range that --from and --to ask for, within the run. Nothing without them.
+/// Returns the part of the run that --from and --to select, or nullopt if neither is given.
 std::optional<analysis::metrics::TimeWindow>
 rangeOf(const Options& given, const session::Recording& recording, Instant end)
 {

@@ -1,5 +1,6 @@
-// The command line and the node allocate with mimalloc: searches and Raft's leader make many small
-// objects. Debian builds it as C, where a failed `new` ends the program. These operators throw.
+// The command line and the node allocate with mimalloc, because searches and Raft's leader create
+// many small objects. Debian builds mimalloc as C, so its own `new` ends the program when memory
+// runs out. The operators in this file throw instead.
 
 #include "app/common/allocation_watcher.h"
 #include "engine/core/free_pacer.h"
@@ -30,7 +31,8 @@ void release(void* memory)
     mi_free(memory);
 }
 
-/// mimalloc 3.0 reports this error if its page map cannot grow, and then writes to a null pointer.
+/// Calls the new-handler if mimalloc's page map cannot grow. mimalloc 3.0 reports that case as
+/// EFAULT, and would then write through a null pointer.
 void onAllocatorError(int error, void* /*context*/)
 {
     const auto handler = std::get_new_handler();

@@ -13,14 +13,14 @@ bool listHas(std::string_view commaList, std::string_view word)
         != std::string::npos;
 }
 
-/// A container mounts only its own part of a hierarchy.
+/// The mount of a cgroup hierarchy. A container mounts only its own subtree of the hierarchy.
 struct GroupMount
 {
-    std::filesystem::path top; ///< the group that the folder shows
+    std::filesystem::path top; ///< the cgroup that is mounted at `folder`
     std::filesystem::path folder;
 };
 
-/// Where the controller's hierarchy is mounted; no controller means version 2.
+/// Returns where the controller's hierarchy is mounted. An empty `controller` selects cgroup v2.
 GroupMount groupMountOf(std::string_view controller, const std::filesystem::path& root)
 {
     GroupMount mount{"/", std::filesystem::path("/sys/fs/cgroup") / controller};

@@ -141,7 +141,8 @@ double portableLog(double x)
         mantissa *= 2;
         --exponent;
     }
-    // ln m = 2 artanh((m-1)/(m+1)); |t| < 0.172, so t^21 is below an ulp.
+    // ln m = 2 artanh(t), with t = (m-1)/(m+1). Since |t| < 0.172, the series can stop at t^21,
+    // which is below an ulp.
     const double t = (mantissa - 1) / (mantissa + 1);
     const double square = t * t;
     double sum = 0;
@@ -166,8 +167,8 @@ double portableExp(double x)
     }
     const double scaledBits = x / ln2;
     const auto whole = static_cast<int>(scaledBits < 0 ? scaledBits - 0.5 : scaledBits + 0.5);
-    // ln 2 in two parts. The product of the first part and a small integer is exact (Cody and
-    // Waite), so its rounding error does not grow.
+    // ln 2 is split into two parts (Cody and Waite). The product of the first part and a small
+    // integer is exact, so the rounding error does not grow with `whole`.
     constexpr double ln2High = 0x1.62e42feep-1;
     constexpr double ln2Low = 0x1.a39ef35793c76p-33;
     const double rest = (x - whole * ln2High) - whole * ln2Low;

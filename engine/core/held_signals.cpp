@@ -7,7 +7,8 @@ namespace lightcone {
 
 namespace {
 
-// A signal mask would protect one thread only: the system would deliver the signal to another one.
+// Signals are deferred by a handler, not by a signal mask. A mask applies to one thread only, so
+// the kernel would deliver the signal to another thread.
 std::atomic<int> signalHolders{0};
 std::atomic<int> waitingSignal{0};
 
@@ -19,7 +20,8 @@ void obeyWaitingSignal()
     }
 }
 
-/// Stays installed. Without a holder it acts like the default.
+/// Defers the signal while a HeldSignals object exists, and otherwise performs the default action.
+/// This handler is never uninstalled.
 void holdSignal(int signal)
 {
     waitingSignal = signal;
@@ -42,7 +44,7 @@ HeldSignals::HeldSignals()
         }
     }
     if (signalHolders++ == 0) {
-        obeyWaitingSignal(); // another thread is about to end the process
+        obeyWaitingSignal(); // If a signal is waiting, another thread is about to end the process.
     }
 }
 

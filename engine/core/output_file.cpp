@@ -31,7 +31,7 @@ std::string reason(int error)
                                               : std::generic_category().message(error);
 }
 
-/// Writes all bytes; the result is an errno or 0.
+/// Writes all bytes. Returns 0, or an errno value on failure.
 int writeAll(int descriptor, const char* bytes, std::size_t count)
 {
     while (count > 0) {
@@ -78,7 +78,8 @@ public:
         m_number = number;
     }
 
-    /// Some file systems report a full disk only here.
+    /// Closes the descriptor, and returns 0 or an errno value. Some file systems report a full disk
+    /// only on close.
     int close()
     {
         const auto number = std::exchange(m_number, -1);
@@ -139,8 +140,8 @@ fs::path folderOf(const fs::path& path)
     return path.has_parent_path() ? path.parent_path() : fs::path(".");
 }
 
-/// Whether the path names an open file of a process: /proc/self/fd/1, /dev/fd/63. The text of such
-/// a link is no path to follow.
+/// Returns true if the path names a file descriptor, such as /proc/self/fd/1 or /dev/fd/63. Such a
+/// link must not be resolved, because its target may not be a path, for example "pipe:[123]".
 bool namesDescriptor(const fs::path& path)
 {
     std::error_code error;
@@ -149,8 +150,8 @@ bool namesDescriptor(const fs::path& path)
         && (folder.string().starts_with("/proc/") || folder == "/dev/fd");
 }
 
-/// Opens what such a path names. This process' descriptor is duplicated, which keeps its position
-/// and also works for a socket.
+/// Opens a path for which namesDescriptor() is true. A descriptor of this process is duplicated
+/// instead of reopened, which keeps its file offset and also works for a socket.
 int openDescriptor(const fs::path& path)
 {
     std::error_code error;
@@ -160,7 +161,8 @@ int openDescriptor(const fs::path& path)
     if (!fs::equivalent(folderOf(path), "/proc/self/fd", error)) {
         return ::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
     }
-    // A descriptor that closes on exec was not inherited: it is one of the program's own files.
+    // Accept only inherited, writable descriptors. A close-on-exec descriptor was not inherited,
+    // and is one of this program's own files.
     if (::fcntl(number, F_GETFD) != 0 || (::fcntl(number, F_GETFL) & O_ACCMODE) == O_RDONLY) {
         errno = EBADF;
         return -1;
@@ -168,11 +170,11 @@ int openDescriptor(const fs::path& path)
     return ::fcntl(number, F_DUPFD_CLOEXEC, 0);
 }
 
-/// Resolves the symbolic links of a path up to a descriptor, even if the target does not exist yet.
-/// Returns nothing if the links form a cycle.
+/// Follows symbolic links and returns the final path, even if that file does not exist yet. Stops
+/// at a path that names a descriptor. Returns nullopt if the links form a cycle.
 std::optional<fs::path> endOfLinks(fs::path path)
 {
-    constexpr int maxLinks = 40; // as Linux
+    constexpr int maxLinks = 40; // the same limit as in Linux
     for (int i = 0; i < maxLinks; ++i) {
         std::error_code error;
         const auto next = fs::read_symlink(path, error);
@@ -184,12 +186,12 @@ std::optional<fs::path> endOfLinks(fs::path path)
     return std::nullopt;
 }
 
-/// Gives a file the access list of another one, in place of the list that it got from its folder.
-/// The result is an errno or 0.
+/// Copies the POSIX ACL of `from` to `to`, replacing the ACL that `to` inherited from its folder.
+/// Returns 0 or an errno value.
 int copyAccessList(const fs::path& from, int to)
 {
     constexpr const char* name = "system.posix_acl_access";
-    constexpr std::size_t maxAttributeBytes = 65536; // as Linux
+    constexpr std::size_t maxAttributeBytes = 65536; // the same limit as in Linux
     std::vector<char> list(maxAttributeBytes);
     const auto size = ::getxattr(from.c_str(), name, list.data(), list.size());
     if (size <= 0) {
@@ -199,7 +201,7 @@ int copyAccessList(const fs::path& from, int to)
     return ::fsetxattr(to, name, list.data(), static_cast<std::size_t>(size), 0) == 0 ? 0 : errno;
 }
 
-/// Replaces a file's content by that of another one; the result is an errno or 0.
+/// Replaces the content of `to` with the first `size` bytes of `from`. Returns 0 or an errno value.
 int copyAll(int from, int to, off_t size)
 {
     std::vector<char> bytes(bufferSize);
@@ -288,9 +290,9 @@ public:
 private:
     using Status = struct stat;
 
-    // The functions that return an int return an errno or 0.
+    // In the functions below, an int result is 0 on success and an errno value on failure.
 
-    /// The system removes a file without a name, however the process ends.
+    /// Creates the new file without a name, so that the kernel removes it however the process ends.
     int createWithoutName()
     {
 #ifdef O_TMPFILE
@@ -305,7 +307,8 @@ private:
         return error;
     }
 
-    /// Gives the new file a hidden name beside the target. Some file systems can only copy it.
+    /// Gives the new file a hidden name next to the target. If the file system cannot link the
+    /// unnamed file, copies the content into a new hidden file.
     int giveHiddenName(off_t size)
     {
         const auto self = "/proc/self/fd/" + std::to_string(m_out.number());
@@ -330,7 +333,7 @@ private:
         return error != 0 ? error : inheritRights(file);
     }
 
-    /// Calls make(name) with other names until one is free.
+    /// Calls make(name) with successive hidden names until it finds a name that is not taken.
     template <class Make>
     int takeHiddenName(Make make)
     {
@@ -366,7 +369,8 @@ private:
         if (!m_old) {
             return 0;
         }
-        // A new owner must not get the old one's special bits, but can often keep the group.
+        // Keep the old file's owner if possible, or else at least its group. If the owner changes,
+        // the setuid, setgid and sticky bits are dropped.
         const bool keepsOwner = ::fchown(file.number(), m_old->st_uid, m_old->st_gid) == 0;
         if (!keepsOwner) {
             std::ignore = ::fchown(file.number(), static_cast<uid_t>(-1), m_old->st_gid);
@@ -376,7 +380,8 @@ private:
         }
         const bool hasMode =
             ::fchmod(file.number(), m_old->st_mode & (keepsOwner ? 07777 : 0777)) == 0;
-        // A file system without modes refuses: FAT with EPERM, and others as unsupported.
+        // Ignore the error of a file system without permissions. FAT fails with EPERM, and others
+        // report that the call is unsupported.
         return hasMode || errno == EOPNOTSUPP || errno == ENOSYS || errno == EPERM ? 0 : errno;
     }
 
@@ -400,8 +405,9 @@ private:
         return {};
     }
 
-    /// Replacing a file would leave its other hard links with the old content. The hidden name
-    /// keeps the new content if the copy fails.
+    /// Copies the new content into the old file, because a rename would leave the file's other hard
+    /// links with the old content. If the copy fails, the new content remains under the hidden
+    /// name.
     Result<void> fillOld(off_t size)
     {
         if (const auto error = giveHiddenName(size); error != 0) {
@@ -411,7 +417,7 @@ private:
         if (!to.isOpen()) {
             return unfinished(errno);
         }
-        // Reserves the room first, so that a full disk is noticed before the old content changes.
+        // Reserve the space first, so that a full disk is noticed before the old content changes.
         const auto reserved =
             size == 0 || ::fallocate(to.number(), FALLOC_FL_KEEP_SIZE, 0, size) == 0 ? 0 : errno;
         if (reserved != 0 && reserved != EOPNOTSUPP) {
@@ -443,10 +449,10 @@ private:
                       + (m_old ? "; the old file is unchanged" : ""));
     }
 
-    fs::path m_shown; ///< as the caller names it
-    fs::path m_target; ///< at the end of its links
-    fs::path m_hidden; ///< of the new file, only while signals are held
-    std::optional<Status> m_old; ///< of the file that is replaced
+    fs::path m_shown; ///< the path as the caller gave it
+    fs::path m_target; ///< the path after following symbolic links
+    fs::path m_hidden; ///< the new file's temporary name; set only while signals are held
+    std::optional<Status> m_old; ///< the status of the file that is replaced
     bool m_isDirect = false;
     detail::Descriptor m_out;
     detail::DescriptorBuffer m_buffer;

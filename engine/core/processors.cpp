@@ -15,7 +15,7 @@ namespace {
 std::uint64_t processorsByAffinity()
 {
 #ifdef __linux__
-    std::array<cpu_set_t, 8> sets{}; // a set has 1,024 processors, and Linux up to 8,192
+    std::array<cpu_set_t, 8> sets{}; // One set holds 1,024 CPUs, and Linux supports up to 8,192.
     if (::sched_getaffinity(0, sizeof sets, sets.data()) == 0) {
         return static_cast<std::uint64_t>(CPU_COUNT_S(sizeof sets, sets.data()));
     }

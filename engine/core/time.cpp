@@ -21,7 +21,7 @@ constexpr std::array units{
     Unit{"ns", 1},
 };
 
-/// The number of units, exact, without trailing zeros.
+/// Formats count / unit as an exact decimal number without trailing zeros.
 std::string decimal(std::uint64_t count, std::uint64_t unit)
 {
     std::string text = std::to_string(count / unit);
@@ -49,8 +49,9 @@ std::uint64_t roundedTo(std::uint64_t count, std::uint64_t grain)
     return grain <= 1 ? count : (count + grain / 2) / grain * grain;
 }
 
-/// Converts whole and fraction separately with integers, so that the result is exact. Drops digits
-/// below a nanosecond; returns nothing on overflow.
+/// Converts a decimal number of units, each `size` nanoseconds long, to nanoseconds. Uses only
+/// integers, so the result is exact. Drops digits below a nanosecond, and returns nullopt on
+/// overflow.
 std::optional<std::uint64_t> nanosecondsIn(std::string_view wholeText, std::string_view fraction,
                                            std::uint64_t size)
 {
@@ -71,7 +72,7 @@ std::optional<std::uint64_t> nanosecondsIn(std::string_view wholeText, std::stri
     return count;
 }
 
-/// In nanoseconds; 0 if it is no unit.
+/// Returns the length of the named unit in nanoseconds, or 0 if the name is not a unit.
 std::uint64_t sizeOfUnit(std::string_view name)
 {
     for (const auto& known : units) {
@@ -82,7 +83,7 @@ std::uint64_t sizeOfUnit(std::string_view name)
     return name == "µs" ? 1'000 : name == "m" || name == "min" ? 60'000'000'000 : 0;
 }
 
-/// Takes so many bytes from the front, or all.
+/// Removes up to `count` bytes from the front of `text`, and returns them.
 std::string_view takeFront(std::string_view& text, std::size_t count)
 {
     const auto front = text.substr(0, count);
@@ -139,7 +140,7 @@ Result<Duration> parseDuration(std::string_view text)
     text.remove_prefix(negative || text.starts_with('+') ? 1 : 0);
     const auto maximum = static_cast<std::uint64_t>(INT64_MAX) + (negative ? 1 : 0);
     std::uint64_t total = 0;
-    auto larger = UINT64_MAX; // in 1m30s, each unit is smaller than the one before
+    auto larger = UINT64_MAX; // Each unit must be smaller than the previous unit, as in 1m30s.
     do {
         auto fraction = takeFront(text, text.find_first_not_of(digits));
         const auto whole = takeFront(fraction, fraction.find('.'));

@@ -9,8 +9,8 @@ namespace lightcone {
 
 namespace {
 
-/// If (1 - skew) times a logarithm is below this limit, it counts as nearly zero. Two terms of a
-/// series are then exact.
+/// If |(1 - skew) * log x| is below this limit, the closed formulas lose precision. The first two
+/// terms of their Taylor series are used instead, which are exact in that range.
 constexpr double nearlyZero = 1e-8;
 
 } // namespace
@@ -37,7 +37,7 @@ double Zipf::integral(double x) const
 {
     const auto log = portableLog(x);
     const auto scaled = (1 - m_skew) * log;
-    // (x^(1-s) - 1) / (1 - s), which is the logarithm where s is 1.
+    // The integral is (x^(1-s) - 1) / (1 - s) for the skew s, and tends to log x as s approaches 1.
     return std::abs(scaled) < nearlyZero ? log * (1 + scaled / 2)
                                          : (portableExp(scaled) - 1) / (1 - m_skew);
 }
@@ -48,7 +48,7 @@ double Zipf::inverse(double x) const
     if (std::abs(scaled) < nearlyZero) {
         return portableExp(x * (1 - scaled / 2));
     }
-    // Rounding may reach -1, which is an infinite x.
+    // Rounding can make `scaled` reach -1, where the logarithm is infinite, so clamp the argument.
     return portableExp(portableLog(std::max(1 + scaled, 1e-300)) / (1 - m_skew));
 }
 

@@ -31,7 +31,8 @@ bool holdsRuns(const Layout& layout)
                                [](const Layout::Part& part) { return holdsRuns(*part.layout); });
 }
 
-/// How many runs to drop from the front of each list so that both begin alike; all if many differ.
+/// Returns how many runs to drop from the front of each list so that both lists start with the same
+/// run. Looks at the first 16 runs of each list, and returns the full sizes if none match.
 std::pair<std::size_t, std::size_t> differingRuns(std::span<const SharedRun> before,
                                                   std::span<const SharedRun> after)
 {
@@ -58,7 +59,7 @@ Pieces ChangeEncoder::next(Object object)
     read(*object.layout, object.address);
     m_seen.resize(m_visited);
     if (m_fresh.capacity() > 8 * m_fresh.size() + (std::size_t{16} << 20)) {
-        m_fresh.shrink_to_fit(); // it has held the whole value
+        m_fresh.shrink_to_fit(); // The buffer once held the whole value, and is now far too large.
     }
     keep(m_pieces.empty() ? 0 : m_pieces.back().from + m_pieces.back().size, 0);
     std::size_t begin = 0;
@@ -121,7 +122,7 @@ void ChangeEncoder::follow(Object container, Seen& seen)
     }
 }
 
-/// Encodes `come` current runs in the place of `gone` old ones.
+/// Replaces `gone` old runs at index `at` with `come` current runs, and encodes the current runs.
 void ChangeEncoder::replace(Object container, Seen& seen, std::size_t at, std::size_t gone,
                             std::size_t come)
 {

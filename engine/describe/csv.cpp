@@ -11,7 +11,8 @@ bool isNumber(std::string_view text)
         && digits.find_first_not_of("0123456789.eE+-") == std::string_view::npos;
 }
 
-/// Spreadsheets ignore blanks before a formula.
+/// Returns true if a spreadsheet would evaluate the text as a formula. Spreadsheets ignore leading
+/// whitespace.
 bool looksLikeFormula(std::string_view text)
 {
     const auto first = text.find_first_not_of(" \t\r\n");

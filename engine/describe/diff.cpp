@@ -17,7 +17,7 @@ Bytes bytesOf(const Value& value)
     return out;
 }
 
-/// A step with a dot is quoted, as Value::findPath expects it.
+/// Appends a step to a path. Quotes a step that contains a dot, as Value::findPath() expects.
 std::string joined(const std::string& path, const std::string& step)
 {
     const bool plain = !step.empty() && step.find('.') == std::string::npos && step.front() != '"';
@@ -75,7 +75,8 @@ private:
         m_changes.push_back({path, before, after});
     }
 
-    /// Compared by name, because the values may come from builds with another field order.
+    /// Compares two records field by field. Matches the fields by name, because the values may come
+    /// from builds with different field orders.
     void records(const std::string& path, const Value& before, const Value& after)
     {
         const auto field = [](const Value& record, const std::string& name) -> const Value& {

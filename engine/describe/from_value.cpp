@@ -37,7 +37,7 @@ private:
     std::string m_expected;
 };
 
-using TypeMismatchPtr = std::unique_ptr<TypeMismatch>; ///< nullptr where the value fits
+using TypeMismatchPtr = std::unique_ptr<TypeMismatch>; ///< nullptr if the value fits its type
 
 TypeMismatchPtr assignAny(const Value& value, const Layout&, void* object);
 
@@ -146,7 +146,7 @@ TypeMismatchPtr assignVariant(const Value& value, const Layout& layout, void* ou
     return misfit("a known variant, found '" + std::string(name) + "'");
 }
 
-/// Gives each new element of a container the next of a value's children.
+/// Assigns a value's children, in order, to the new elements of a container.
 class ChildrenToParts final : public PartWriter
 {
 public:

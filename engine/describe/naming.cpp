@@ -4,8 +4,8 @@ namespace lightcone::describe {
 
 namespace {
 
-/// Without the namespaces, classes and functions around it and without template arguments:
-/// "void f(X<int>)::Outer<a::B>::Inner<int>" → "Inner".
+/// Returns a type's name without its enclosing scopes and template arguments. For example, "void
+/// f(X<int>)::Outer<a::B>::Inner<int>" becomes "Inner".
 std::string_view unqualified(std::string_view text)
 {
     std::size_t begin = 0;

@@ -30,8 +30,8 @@ bool comesArrow(std::string_view text)
     return text.starts_with("->") || text.starts_with("→");
 }
 
-/// Parses the text form recursively over the shape, so its depth depends on the shape and not on
-/// the text. After the first error, everything parses as empty.
+/// Parses the text form of a value. The recursion follows the shape, so the input cannot make it
+/// arbitrarily deep. After the first error, every further value parses as empty.
 class ValueParser
 {
 public:
@@ -49,11 +49,12 @@ public:
     }
 
 private:
-    /// Words: a record may be written as words up to the next delimiter. Compact: it needs braces.
+    /// How a record may be written. With Words, its fields may follow as plain words up to the next
+    /// delimiter. With Compact, the record needs braces.
     enum class Form { Words, Compact };
 
-    /// The characters that end an unquoted text, besides blanks: all delimiters inside brackets,
-    /// only these outside.
+    /// Selects the delimiters that end an unquoted text outside brackets, in addition to
+    /// whitespace. Inside brackets, every delimiter ends the text.
     struct Delimiters
     {
         bool equals = false;
@@ -139,7 +140,7 @@ private:
         return text.substr(0, length);
     }
 
-    /// The first character after the next identifier, ignoring blanks.
+    /// Returns the first non-blank character after `token`, which starts at the current position.
     [[nodiscard]] char after(std::string_view token) const
     {
         auto at = m_at + token.size();
@@ -149,7 +150,7 @@ private:
         return at < m_text.size() ? m_text[at] : '\0';
     }
 
-    /// Whether a type's name comes next; its first letter may be lower case.
+    /// Returns true if the input continues with this type name. The first letter may be lower case.
     bool comesName(const std::string& name)
     {
         skipSpace();
@@ -371,7 +372,8 @@ private:
         return expected(expectation(*shape));
     }
 
-    /// Nothing if there is no such alternative, here or in nested variants.
+    /// Parses an alternative of the variant, or of a nested variant. Returns an empty Value if no
+    /// alternative matches.
     Value alternative(const ShapePtr& shape, Form form)
     {
         for (std::size_t i = 0; i < shape->fields.size() && !m_error; ++i) {
@@ -445,8 +447,9 @@ private:
         return completed(shape, std::move(slots), defaults);
     }
 
-    /// Parses one field of a record: name=value, name: value, a flag, `not` and a flag, in braces
-    /// also name value; otherwise the value of the first field without one.
+    /// Parses one field of a record. The forms are `name=value`, `name: value`, `flag`, `not flag`
+    /// and, inside braces, `name value`. Any other input is the value of the first field that is
+    /// not set yet.
     void item(const Shape& shape, Slots& slots, Form form)
     {
         const auto name = identifier();
@@ -484,7 +487,8 @@ private:
         return shape.fields[field].shape->kind == ShapeKind::Bool;
     }
 
-    /// In braces "term 3" names its field, while "term" alone is a value.
+    /// Returns true if a value follows the name. Inside braces, "term 3" sets the field `term`, but
+    /// "term" alone is a value.
     [[nodiscard]] bool followedByValue(std::string_view name) const
     {
         const auto at = m_at + name.size();
@@ -493,7 +497,8 @@ private:
             && c != ',' && c != '}' && c != '\0';
     }
 
-    /// "trem=2" and "trem: 2" are misspelled fields; "http://x" among words is a value.
+    /// Returns true if an unknown name is written like a field. For example, "trem=2" and "trem: 2"
+    /// are misspelled fields, but "http://x" outside braces is a value.
     [[nodiscard]] bool looksLikeField(std::string_view name, Form form) const
     {
         const auto c = name.empty() ? '\0' : after(name);
@@ -554,14 +559,16 @@ private:
         slots[field] = std::move(read);
     }
 
-    /// An empty key or content is never intended.
+    /// Returns true if the input must set this field. That applies to a key or content field whose
+    /// default is empty, because an empty key or content is never intended.
     static bool isNeeded(const FieldShape& field, const Value& byDefault)
     {
         return (field.facet == Facet::Key || field.facet == Facet::Content)
             && field.shape->kind != ShapeKind::Optional && byDefault == zero(field.shape);
     }
 
-    /// Missing fields keep their defaults. Without defaults, flags are false and optionals empty.
+    /// Builds the record from the parsed fields. A missing field gets its default. If there are no
+    /// defaults, a missing flag is false and a missing optional is empty.
     Value completed(const ShapePtr& shape, Slots slots, const Value* defaults)
     {
         Value::List children;

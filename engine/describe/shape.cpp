@@ -15,8 +15,8 @@ constexpr auto lastKind = static_cast<std::uint8_t>(ShapeKind::Variant);
 constexpr auto lastFacet = static_cast<std::uint8_t>(Facet::Order);
 constexpr auto lastTone = static_cast<std::uint8_t>(Tone::Bad);
 
-/// Computed from the children's fingerprints, so the cost depends on the table's size and not on
-/// the expanded types.
+/// Computes a shape's fingerprint from the fingerprints of its children. So the cost depends on the
+/// size of the shape table, not on the size of the expanded types.
 template <class PrintOf>
 std::uint64_t combine(const Shape& shape, PrintOf printOf)
 {
@@ -43,7 +43,7 @@ std::uint64_t combine(const Shape& shape, PrintOf printOf)
     return hasher.value();
 }
 
-/// A tone of a newer build is unknown here and becomes neutral.
+/// Decodes a tone. An unknown tone, written by a newer build, becomes Neutral.
 Tone toneFrom(std::uint8_t byte)
 {
     return byte <= lastTone ? static_cast<Tone>(byte) : Tone::Neutral;
@@ -55,8 +55,9 @@ bool hasElement(ShapeKind kind)
         || kind == ShapeKind::Map;
 }
 
-/// The size of a type when expanded. A few bytes of a hostile table can describe a type with values
-/// of unlimited size that take no bytes (a record of two records of two records …).
+/// The size of a type when it is fully expanded. The size must be limited, because a few bytes of a
+/// malicious shape table can describe huge values whose encoding takes no bytes. An example is a
+/// record of two records of two records, and so on.
 struct ExpandedSize
 {
     std::uint64_t parts = 1;
@@ -82,7 +83,7 @@ ExpandedSize extentOf(const Shape& shape, ExtentOf of)
     return extent;
 }
 
-/// Decodes one shape; `child` decodes the number of an earlier one.
+/// Decodes one shape. `child` reads the index of an earlier shape and returns that shape.
 template <class Child>
 std::shared_ptr<Shape> readShape(ByteReader& reader, Child child)
 {
@@ -99,7 +100,7 @@ std::shared_ptr<Shape> readShape(ByteReader& reader, Child child)
         FieldShape field;
         field.name = reader.text();
         const auto facet = reader.byte();
-        // A facet of a newer build is unknown here and becomes none.
+        // An unknown facet, written by a newer build, becomes None.
         field.facet = facet <= lastFacet ? static_cast<Facet>(facet) : Facet::None;
         field.shape = child();
         shape->fields.push_back(std::move(field));

@@ -56,7 +56,8 @@ bool isRecord(const Value& value)
     return value.exists() && value.kind() == ShapeKind::Record;
 }
 
-/// A variant omits its name if the alternative is a record of the same name or a variant itself.
+/// Returns true if the variant's content already shows a name, so the alternative's name can be
+/// omitted. That holds for a record with the alternative's name, and for a nested variant.
 bool showsItsName(const Value& variant)
 {
     const auto& held = variant.children().front();
@@ -95,7 +96,8 @@ std::string recordText(const Value& record, const NodeNames& names)
     return shape.name + "{" + fields + "}";
 }
 
-/// Marks an optional whose content reads "none", to distinguish it from an empty one.
+/// Formats an optional. Content that reads "none" is written as "some none", to distinguish it from
+/// an empty optional.
 std::string optionalText(const Value& value, const NodeNames& names)
 {
     if (value.children().empty()) {
@@ -179,8 +181,8 @@ std::string toText(const Value& value, const NodeNames& names)
 
 namespace {
 
-/// How much of its own name a record shows: a message shows it; a log entry is identified by its
-/// content.
+/// The context in which a record is formatted, which decides whether its type name is shown. A
+/// message shows its name, but a log entry is identified by its content.
 enum class RecordNameStyle { Message, Command, Alone };
 
 /// Builds the short phrase for one value.
@@ -244,7 +246,7 @@ private:
         const auto& children = value.children();
         const auto count = children.size() / step;
         if (count > maxBriefElements) {
-            // A bare count would look like a list of one number.
+            // A bare count, such as [12], would look like a list of one number, so write [×12].
             const auto kind = children.front().kind();
             const bool ofNumbers = step == 1 && (kind == ShapeKind::Int || kind == ShapeKind::UInt);
             return open + std::string(ofNumbers ? "×" : "") + std::to_string(count) + close;
@@ -271,7 +273,7 @@ private:
         return showsItsName(value) ? inner : std::string(value.name()) + " " + inner;
     }
 
-    /// A ballot of several fields reads "3.n1".
+    /// Formats an epoch. The fields of a compound ballot are joined with dots, as in "3.n1".
     [[nodiscard]] std::string epoch(const Value& value) const
     {
         const auto& held = value.held();
@@ -285,7 +287,8 @@ private:
         return out;
     }
 
-    /// "x=1"; two contents are the expected and the new value: "x=1→2".
+    /// Formats a record's key and content as "x=1". Two content fields are the expected value and
+    /// the new value, as in "x=1→2".
     [[nodiscard]] std::string keyAndContent(const Value& value) const
     {
         std::string key;
@@ -325,7 +328,7 @@ private:
         }
     }
 
-    /// "T" for a term, "B" for a ballot.
+    /// Returns the initial of the record's epoch field: "T" for a term, "B" for a ballot.
     static std::string epochLetter(const Value& record)
     {
         const auto field = record.shape()->fieldWith(Facet::Epoch);
@@ -334,7 +337,8 @@ private:
         return {letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 'a' + 'A') : letter};
     }
 
-    /// A record that begins with an outcome is identified by it: "found 5", "done".
+    /// Returns true if the record's first field is an enum, such as an outcome. That field then
+    /// identifies the record, as in "found 5" or "done".
     static bool startsWithEnum(const Value& record)
     {
         const auto& children = record.children();
@@ -343,7 +347,9 @@ private:
             && record.shape()->fields.front().facet == Facet::None;
     }
 
-    /// Shows true flags by name; other fields only if nothing else identifies the record.
+    /// Formats the record's remaining fields. A true flag is shown by its name. Up to three other
+    /// fields are shown unless `flagsOnly` is set, which means that something else identifies the
+    /// record.
     [[nodiscard]] std::string rest(const Value& record, bool flagsOnly) const
     {
         std::string out;

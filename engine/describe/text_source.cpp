@@ -87,8 +87,9 @@ Result<void> TextSource::recognise()
             return fail(std::string(foreign.advice), 1, 1);
         }
     }
-    // UTF-8 text without a byte-order mark has no zero bytes. In UTF-16 the first character, which
-    // is ASCII in every history, has one.
+    // Detect the encoding. Without a byte-order mark, a zero byte indicates UTF-16: UTF-8 text has
+    // no zero bytes, and the first character of every history is ASCII, which has a zero byte in
+    // UTF-16.
     const bool pair = m_block.size() >= 2;
     std::size_t mark = 0;
     if (m_block.starts_with("\xEF\xBB\xBF")) {
@@ -111,7 +112,7 @@ Result<void> TextSource::recognise()
     return {};
 }
 
-/// Half of a surrogate pair becomes U+FFFD.
+/// Appends a UTF-16 code unit to `out` as UTF-8. An unpaired surrogate becomes U+FFFD.
 void TextSource::appendPoint(std::uint32_t unit, std::string& out)
 {
     const bool high = unit >= 0xD800U && unit < 0xDC00U;

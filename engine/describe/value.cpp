@@ -352,8 +352,8 @@ void encode(const Value& value, Bytes& out)
 
 namespace {
 
-/// Decodes values recursively over the shape. Some values take no bytes (records without fields),
-/// so the number of values has a limit of its own.
+/// Decodes values recursively, following the shape. The number of values has its own limit, because
+/// the input size does not bound it: a record without fields takes no bytes.
 class Decoder
 {
 public:

@@ -18,7 +18,7 @@ void ConcurrencyLimits::recordLate(NodeId peer, std::uint32_t inRow)
         return;
     }
     auto& limit = found->second;
-    limit.hasTimedOut = false; // Responses that one delay has held up count once.
+    limit.hasTimedOut = false; // One delay can hold up many responses, but must count only once.
     if (limit.max != 0 || ++limit.responses >= inRow) {
         limit = {std::max<std::uint64_t>(limit.max / 2, 1), false, limit.quickest};
     }
@@ -40,7 +40,8 @@ void ConcurrencyLimits::recordResponse(NodeId peer, Duration took, Duration time
         of.erase(found);
         return;
     }
-    // At a limit of 1, this node causes no queue: a longer round trip means that the peer changed.
+    // At a limit of 1, this node builds no queue at the peer. A longer round trip then means that
+    // the peer itself has become slower, so it replaces the fastest round trip.
     limit.quickest = limit.max == 1 ? took : std::min(took, limit.quickest.value_or(took));
     const auto waited = took - *limit.quickest;
     const auto slack = timeout - *limit.quickest;

@@ -8,7 +8,8 @@ namespace {
 
 constexpr std::size_t maxInLeaf = 64;
 
-/// Shorter keys are filled with zeros, so different keys can have the same prefix.
+/// Returns the key's first 8 bytes as a big-endian integer. A shorter key is padded with zeros, so
+/// different keys can have the same prefix.
 std::uint64_t prefixOf(std::string_view key)
 {
     constexpr std::size_t length = sizeof(std::uint64_t);
@@ -19,7 +20,8 @@ std::uint64_t prefixOf(std::string_view key)
     return prefix;
 }
 
-/// How many of the sorted keys are at most `key`. keyAt(i) is called only for equal prefixes.
+/// Returns how many of the sorted keys are less than or equal to `key`. Calls keyAt(i) only if the
+/// prefixes are equal.
 template <class Prefixes, class KeyAt>
 std::size_t countUpTo(std::string_view key, std::uint64_t prefix, const Prefixes& prefixes,
                       KeyAt keyAt)
@@ -29,7 +31,7 @@ std::size_t countUpTo(std::string_view key, std::uint64_t prefix, const Prefixes
     };
     std::size_t count = 0;
     for (auto left = prefixes.size(); left > 0; left /= 2) {
-        // No branch depends on the order, because the processor could not predict it.
+        // This binary search is branchless, because the CPU could not predict the comparisons.
         count += static_cast<std::size_t>(isUpTo(count + left / 2)) * (left - left / 2);
     }
     return count;
@@ -50,7 +52,7 @@ Entries::Position Entries::positionOf(std::string_view key) const
     }
     const auto prefix = prefixOf(key);
     const auto& leaves = m_shared->leaves;
-    // A store that is decoded gets its keys in order.
+    // This is a fast path for appending, because decoding a store inserts its keys in order.
     if (const auto& last = *leaves.back();
         last.prefixes.back() <= prefix && last.entries.back().first < key) {
         return {leaves.size() - 1, last.entries.size(), false};
@@ -69,7 +71,8 @@ Entries::Position Entries::positionOf(std::string_view key) const
 }
 
 /// Returns the storage for writing, and copies it first if it is shared. The reference count is
-/// read with acquire, so that other threads which have just released it have finished reading.
+/// read with acquire ordering, so a thread that has just released its reference has finished
+/// reading.
 Entries::Shared& Entries::own()
 {
     if (!m_shared || m_shared->use_count() != 1) {
@@ -134,7 +137,8 @@ Entries::Position Entries::split(Position place)
 {
     auto& leaf = own(place.leaf);
     auto& shared = *m_shared;
-    // Keys that arrive in order fill one leaf after the other.
+    // When a key is appended at the very end, start a new leaf instead of halving the full leaf. So
+    // keys that arrive in order fill each leaf completely.
     const bool last = place.at == maxInLeaf && place.leaf + 1 == shared.leaves.size();
     const auto half = last ? maxInLeaf : maxInLeaf / 2;
     boost::intrusive_ptr<Leaf> rest(new Leaf);

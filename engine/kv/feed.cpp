@@ -6,8 +6,10 @@ namespace lightcone::kv {
 
 namespace {
 
-/// A busy machine delays many answers, whatever their size, and a smaller window would only slow
-/// the transfer down. A narrow link delays all of them. So the best of several round trips decides.
+/// Records a late acknowledgement, and shrinks the window if several round trips in a row were
+/// late. The best of those round trips decides the new size. A busy machine delays many
+/// acknowledgements regardless of size, and a smaller window would then only slow the transfer. A
+/// link with low bandwidth delays every acknowledgement.
 void considerShrinking(Feed& feed, const FeedLimits& limits, const Unanswered& answered,
                        Instant now)
 {
@@ -28,7 +30,7 @@ void considerShrinking(Feed& feed, const FeedLimits& limits, const Unanswered& a
     }
 }
 
-/// Adapts the window to the time that an answer took.
+/// Adapts the window to the round-trip time of an acknowledged message.
 void adaptWindow(Feed& feed, const FeedLimits& limits, const Unanswered& answered, Instant now)
 {
     const auto took = now - answered.sentAt;
@@ -41,9 +43,12 @@ void adaptWindow(Feed& feed, const FeedLimits& limits, const Unanswered& answere
     }
     feed.late.reset();
     if (waited > limits.heartbeat) {
-        feed.quickest = took; // Not this feed has made it late: the link has changed.
+        // The window is minimal, so the feed did not cause the delay. The link itself has become
+        // slower.
+        feed.quickest = took;
     } else if (2 * waited <= limits.heartbeat) {
-        // A window that was not filled has not been tried.
+        // Grow to at most twice the bytes that were in flight, because a window that was never
+        // filled has not been tested.
         const auto grown =
             std::min({feed.window + answered.bytes, 2 * answered.load, limits.window});
         feed.window = std::max(feed.window, grown);
@@ -55,7 +60,7 @@ void adaptWindow(Feed& feed, const FeedLimits& limits, const Unanswered& answere
 void Feed::hear(Instant now, const FeedLimits& limits, std::uint64_t firstNeeded)
 {
     if (heardAt && !isAlive(now, limits)) {
-        window = leastWindow; // What it knew about the link is out of date.
+        window = leastWindow; // After a long silence, the measurements of the link are out of date.
         quickest.reset();
         late.reset();
         repeats = 0;
@@ -123,7 +128,8 @@ std::uint64_t Feed::load() const
     return bytes;
 }
 
-/// A node can be silent for seconds while it installs a snapshot, or starts again.
+/// Returns true if the peer was heard within the last 100 heartbeat intervals. The limit is long,
+/// because a node can be silent for seconds while it installs a snapshot or restarts.
 bool Feed::isAlive(Instant now, const FeedLimits& limits) const
 {
     constexpr int maxHeartbeats = 100;

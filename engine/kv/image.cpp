@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::string_view digits = "0123456789abcdef";
 
-/// The value of each character as a digit, or -1. Comparisons would be mispredicted too often.
+/// Maps each character to its value as a hex digit, or to -1. A table is faster than comparisons,
+/// whose branches would often be mispredicted.
 constexpr auto digitValues = [] {
     std::array<std::int16_t, 256> values{};
     values.fill(-1);
@@ -41,13 +42,13 @@ std::string digitsOf(std::string_view bytes)
     return image;
 }
 
-/// The bytes of an encoded text: its length as a varint, and its content.
+/// Returns the encoded size of a string: a varint for the length, plus the content.
 std::size_t encodedSize(const std::string& text)
 {
     return (std::bit_width(text.size() | 1U) + 6) / 7 + text.size();
 }
 
-/// The encoded members of a store, without the first one.
+/// Encodes all members of a Store except the first, which holds the entries.
 Bytes bytesAfterEntries(const Store& store)
 {
     using Members = boost::describe::describe_members<Store, boost::describe::mod_any_access>;
@@ -74,7 +75,8 @@ std::string smallImageOf(const Store& store)
     return isLarge(store) ? std::string() : imageOf(store);
 }
 
-/// An encoded store is the number of its entries, the entries, and then its other members.
+/// Finds byte offsets in a store's encoding. The encoding consists of the number of entries
+/// (`head`), the entries, and the store's other members (`tail`).
 struct ImageReader::Index
 {
     struct SeekPoint

@@ -9,7 +9,8 @@ namespace lightcone::kv {
 
 namespace {
 
-/// False if the clock was set back.
+/// Returns true if less than `length` has passed since `since`. Returns false if the clock was set
+/// back.
 bool isWithin(Duration length, Instant since, Instant now)
 {
     return now >= since && now - since < length;
@@ -17,7 +18,8 @@ bool isWithin(Duration length, Instant since, Instant now)
 
 void slowProbes(OpenQuestions& questions)
 {
-    constexpr std::uint32_t maxDoublings = 3; // A peer that returns must be found soon.
+    // The backoff is small, so that a peer that returns is noticed soon.
+    constexpr std::uint32_t maxDoublings = 3;
     questions.doublings = std::min(questions.doublings + 1, maxDoublings);
 }
 
@@ -68,7 +70,7 @@ void Repeats::answer(Key key, NodeId peer)
     if (question == questions.open.end()) {
         return;
     }
-    // The answer may be to any copy.
+    // The response may belong to any transmission of the question, so assume the first.
     const auto copies = question->second;
     questions.answered = std::max(questions.answered, copies.first);
     if (copies.first == copies.last && questions.doublings > 0) {

@@ -12,18 +12,18 @@ constexpr std::string_view anyText = "{}";
 constexpr std::string_view singleWord = "{_}";
 constexpr int deepest = 8; ///< the maximum nesting depth of templates
 
-/// Where the first place of a text begins.
+/// Returns the position of the first placeholder in the text, or npos.
 std::size_t findWildcard(std::string_view text)
 {
     return std::min(text.find(anyText), text.find(singleWord));
 }
 
-/// A place in a translation, such as `{}`, `{2}` or `{2=}`.
+/// A placeholder in a translation, such as `{}`, `{2}` or `{2=}`.
 struct Placeholder
 {
     std::size_t begin = 0;
     std::size_t end = 0;
-    std::size_t number = 0; ///< from 1; 0 for the next one
+    std::size_t number = 0; ///< the 1-based argument number; 0 means the next argument
     bool translated = false;
 };
 
@@ -123,7 +123,8 @@ Result<void> Phrases::add(std::string_view text, const std::string& file)
     return {};
 }
 
-/// A template that begins with a place fits texts with any first byte.
+/// Adds a template to the index by first byte, which lists longer templates first. A template that
+/// starts with a placeholder can match any first byte, so it goes into every list.
 void Phrases::sortIn(std::uint32_t number)
 {
     const auto& phrase = m_templates[number];
@@ -142,8 +143,8 @@ void Phrases::sortIn(std::uint32_t number)
     }
 }
 
-/// The texts that match the placeholders; nothing if the template does not match. Each placeholder
-/// matches as little as possible.
+/// Returns the substrings that match the template's placeholders, or nullopt if the template does
+/// not match. Each placeholder matches as little as possible.
 std::optional<std::vector<std::string_view>> Phrases::match(const Template& phrase,
                                                             std::string_view text)
 {
@@ -228,7 +229,8 @@ Phrases phrasesOf(const std::filesystem::path& scenarios, std::string_view proto
     std::vector<std::filesystem::path> others;
     std::error_code missing;
     for (const auto& entry : std::filesystem::directory_iterator(folder, missing)) {
-        // Without a protocol, the folder has the errors, whose templates fit many other texts.
+        // Skip the translations of error messages, whose templates would match many other texts.
+        // The folder contains that file if no protocol is given.
         const auto name = entry.path().filename().string();
         if (entry.path() != own && name != "errors" + ending && name.ends_with(ending)) {
             others.push_back(entry.path());

@@ -23,8 +23,8 @@ std::string formatChoice(const AttemptFormatter& formatter,
         {formatter.translate(control.label), formatter.translate(choice.label)});
 }
 
-/// Returns the name of each line that chooses a message or a timer, and an empty text for the other
-/// lines. The lines are matched with the last acts of the trace.
+/// Returns a display name for each line that chooses a message or a timer, and an empty string for
+/// each other line. The lines are matched with the last actions in the trace.
 std::vector<std::string> choiceNamesOf(const std::vector<std::string>& lines,
                                        const trace::Trace& trace, const render::Vocabulary& words)
 {
@@ -49,7 +49,7 @@ std::vector<std::string> choiceNamesOf(const std::vector<std::string>& lines,
     return names;
 }
 
-/// The first of these lines.
+/// Describes the first of the remaining solution `lines` as an instruction for the reader.
 std::string solutionStep(const AttemptFormatter& formatter, std::span<const std::string> lines)
 {
     const auto& line = lines.front();
@@ -62,8 +62,8 @@ std::string solutionStep(const AttemptFormatter& formatter, std::span<const std:
             }
         }
     }
-    if (scenario::parser::isLineOf<scenario::parser::Until>(
-            line)) { // its query says nothing to a newcomer
+    if (scenario::parser::isLineOf<scenario::parser::Until>(line)) {
+        // A beginner would not understand the line's query, so use a general phrase.
         const bool isLast = std::ranges::all_of(lines.subspan(1), [](const auto& each) {
             return scenario::parser::isLineOf<scenario::parser::Expect>(each);
         });
@@ -80,7 +80,7 @@ std::string solutionStep(const AttemptFormatter& formatter, std::span<const std:
     if (step.empty() || arguments.empty()) {
         return line == "heal" ? translateAndFill(words, "Heal all links") : words.translate(line);
     }
-    // The lesson's own name for a node counts before a translation of the real one.
+    // Prefer the lesson's own name for a node to a translation of the node's real name.
     const std::string rest(arguments);
     const auto renamed = render::Vocabulary{.staging = words.staging}.translate(rest);
     return translateAndFill(words, step, {renamed != rest ? renamed : words.translate(rest)});
@@ -125,7 +125,8 @@ ComparedMetric comparedFigure(const AttemptFormatter& formatter, const MetricDef
         figure.maxValue =
             std::max({figure.maxValue, reading.number.value_or(0), reading.whole.value_or(0)});
     }
-    // A difference that rounding hides does not count, nor one from a choice that has failed.
+    // Mark a side as better only if the rounded values differ and the other side's run has not
+    // failed.
     for (std::size_t side = 0; all && figure.texts[0] != figure.texts[1] && side < 2; ++side) {
         if (all->at(1 - side).failure.empty()
             && isBetter(measure, figure.values.at(side), figure.values.at(1 - side))) {
@@ -213,7 +214,9 @@ std::vector<std::string> AttemptFormatter::solutionSteps() const
         if (isButton) {
             steps.push_back(translate(button->label));
         } else if (!scenario::parser::isLineOf<scenario::parser::Expect>(rest.front())
-                   && !session::finishesSync(rest.front())) { // manual stepping does that
+                   && !session::finishesSync(rest.front())) {
+            // Lines that finish a sync are omitted, because manual stepping finishes
+            // syncs automatically.
             steps.push_back(choice.empty() ? solutionStep(*this, rest) : choice);
         }
         rest = rest.subspan(isButton ? button->lines.size() : 1);

@@ -15,10 +15,10 @@ constexpr int claimSeeds = 10;
 constexpr Duration usualSpan = std::chrono::seconds(4);
 constexpr Duration longestSpan = std::chrono::seconds(60);
 
-/// In the order of Measure::Kind.
+/// The names of the built-in metrics, in the order of MetricDefinition::Kind.
 constexpr std::array<std::string_view, 5> plainFigures{"p50", "p99", "done", "failed", "broken"};
 
-/// nullptr for a figure that is not about requests.
+/// Returns the definition of a request metric, or nullptr for any other kind of metric.
 const analysis::metrics::MeasureDefinition* tableRowOf(MetricDefinition::Kind kind)
 {
     constexpr std::array rows{analysis::metrics::Measure::P50, analysis::metrics::Measure::P99,
@@ -67,7 +67,7 @@ Result<MetricDefinition> measureOf(const scenario::parser::ComparedMetric& figur
     return measure;
 }
 
-/// Reads figures from a finished run, from an instant on.
+/// Measures metrics in a finished run, from a given instant on.
 class MetricReader
 {
 public:
@@ -75,7 +75,8 @@ public:
         : m_recording(recording)
         , m_from(from)
     {
-        // A request from before the choice says nothing about it.
+        // Skip requests that were submitted before the choice, because they say nothing about its
+        // effect.
         const analysis::requests::RequestModel model(*recording.trace);
         for (const auto& request : model.ended()) {
             if (request.submittedAt >= from) {
@@ -176,7 +177,8 @@ Result<ChoiceMetrics> measureRun(const std::string& text,
     ChoiceMetrics figures;
     const auto lines = recording->run->report();
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        // Only an act or a wait that fails keeps the later lines from running.
+        // Ignore expectations and questions. Only a failed action or wait keeps the later lines
+        // from running.
         if (lines[i].isExpectation
             || std::holds_alternative<scenario::parser::Ask>((*plan)->lines[i].line.statement)) {
             continue;
@@ -187,7 +189,8 @@ Result<ChoiceMetrics> measureRun(const std::string& text,
         figures.missesAWait = figures.missesAWait
             || lines[i].status == scenario::interpreter::LineReport::Status::NotChecked;
     }
-    // The choice's lines were executed just before the span.
+    // A choice without a setting is measured from its own lines, which ran just before the final
+    // `span`. A choice with a setting is measured over the whole run.
     const MetricReader reader(*recording,
                               control.setting.empty() ? recording->run->now() - *span - Duration(2)
                                                       : Instant{});
@@ -202,7 +205,8 @@ Result<ChoiceMetrics> measureRun(const std::string& text,
     return figures;
 }
 
-/// Whether one choice is better than another, for the lesson's seed and for nine of ten others.
+/// Checks the lesson's claim that one choice is better than another. The claim must hold for the
+/// lesson's seed, and for at least nine of ten other seeds.
 Result<void> checkClaim(const session::Recording& lesson, scenario::parser::LessonControl control,
                         const scenario::parser::ExpectedRanking& ranking, const Progress& work)
 {

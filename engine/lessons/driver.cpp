@@ -30,7 +30,7 @@ LessonDriver::LessonDriver(const scenario::parser::PlanPtr& plan, Progress progr
     m_machine.open(snapshot());
 }
 
-/// Lets the engine finish what the command has begun.
+/// Ends the current command, and runs the engine until the command's work is done.
 void LessonDriver::endCommand()
 {
     m_core.endCommand();
@@ -84,7 +84,8 @@ Result<void> LessonDriver::executeLine(std::string_view line)
         return name.error();
     }
     const session::UserAct act{std::string(line), *name};
-    if (m_machine.attempt().allowed) { // a puzzle's choice completes its step
+    // In a puzzle, a choice also completes the step that it starts.
+    if (m_machine.attempt().allowed) {
         m_core.actTogether({act}, m_view->current()->last, true);
     } else {
         m_core.act(act, m_view->current()->last);

@@ -11,7 +11,7 @@
 namespace lightcone::lessons {
 namespace {
 
-/// A session that shows the whole recording, and whose questions are not answered yet.
+/// Returns the snapshot of a session that shows the whole recording, with all questions unanswered.
 session::Snapshot snapshotOf(const session::Recording& recording)
 {
     session::Snapshot snapshot;
@@ -34,7 +34,8 @@ session::Snapshot snapshotOf(const session::Recording& recording)
     return snapshot;
 }
 
-/// The deciding step is shown whole, as when the engine has just stopped after it.
+/// Returns the Expect event that `decided` has caused, or else `decided` itself. The deciding step
+/// is then shown completely, as if the engine had just stopped after that step.
 EventId endOfDecision(const trace::Trace& trace, EventId decided)
 {
     for (auto id = decided; id.value <= trace.size() && trace[id].at == trace[decided].at;
@@ -66,7 +67,7 @@ ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& tr
     return text;
 }
 
-/// Goes through the lesson as a reader does.
+/// Steps through the lesson as a reader would, and returns its texts in order.
 std::vector<ScheduledText> textsOf(const session::Recording& recording,
                                    const scenario::parser::ScenarioTranslation& narration)
 {

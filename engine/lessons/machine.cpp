@@ -1,4 +1,4 @@
-/// The story: from stop to stop.
+/// The part of LessonMachine that moves through a lesson from stop to stop.
 
 #include "engine/lessons/machine.h"
 
@@ -13,11 +13,12 @@
 namespace lightcone::lessons {
 namespace {
 
-/// Nodes start within the first events.
+/// The nodes are assumed to start within this many events.
 constexpr std::uint64_t maxBeforeStart = 1000;
 
 constexpr Duration betweenRepeats = std::chrono::seconds(4);
-/// A step with more events is a crowd of messages, which nobody follows a second time.
+/// The animation of a step with more events is not repeated, because nobody can follow that many
+/// messages.
 constexpr std::uint64_t maxRepeated = 5000;
 
 } // namespace
@@ -146,7 +147,8 @@ Bookmark LessonMachine::bookmark() const
 
 void LessonMachine::skipTo(Bookmark to)
 {
-    // The same words count for more than the same number, because lines may have been added.
+    // Find the bookmark by its text rather than its index, because lines may have been added to the
+    // lesson.
     const auto& texts = m_outline.texts();
     const auto isIt = [&](std::size_t line) { return lines()[line].text == to.text; };
     if (to.number >= texts.size() || !isIt(texts[to.number])) {
@@ -201,7 +203,7 @@ void LessonMachine::cancelTransition()
     }
 }
 
-/// Gives up a question that was asked again.
+/// Cancels a question that was being asked again, and shows the events that it had hidden.
 void LessonMachine::cancelRepeatedQuestion()
 {
     if (std::exchange(m_asked, {})) {
@@ -264,7 +266,7 @@ void LessonMachine::prepareTransition()
         way.to = next != all.stops().end() ? next->at : EventId(branch().events);
         way.targetStop = static_cast<std::size_t>(next - all.stops().begin());
     }
-    // What prepares the first text is not shown: nothing would explain it.
+    // Jump to the first text without animation, because no text would explain the events before it.
     const bool opens = !way.from && m_phase != Phase::Trying;
     if (opens || way.to <= way.from || !m_animated || m_skip) {
         finishTransition();
@@ -280,7 +282,8 @@ scenario::pacing::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
                              : stagedPacing(branch().trace, from, to);
 }
 
-/// A question is about the present state, so its picture stands.
+/// Prepares to repeat the animation of the messages that led to the current text. A question gets
+/// no repetition, because it asks about the current state.
 void LessonMachine::prepareRepeat()
 {
     if (!m_repeats || m_autoplay || m_phase != Phase::Reading || m_stopIndex == 0 || !m_animated) {
@@ -298,7 +301,7 @@ void LessonMachine::prepareRepeat()
         return !staging || staging->boardPicture
             || (staging->nodesPicture && staging->showsMessage(trace, message));
     };
-    // Nothing moves before the first message.
+    // Start the repetition at the first visible message, because nothing moves before that message.
     for (EventId id(from.value + 1); id <= currentStopEvent(); ++id.value) {
         const auto& event = trace[id];
         const bool leaves = event.kind == trace::Kind::Send;
@@ -398,7 +401,7 @@ void LessonMachine::endLesson()
 void LessonMachine::enterStop(std::size_t place)
 {
     m_stopIndex = place;
-    // A recording has no open question, so each is asked like one that is asked again.
+    // A recording never waits at a question. So its questions use the same mechanism as askAgain().
     const auto asked = currentStop()->line;
     if (!branch().abilities.grow && isOnLessonPath() && !m_asked
         && currentStop()->kind == StopPoint::Kind::Question && lines()[asked].isDecidedByEvent
@@ -413,8 +416,8 @@ void LessonMachine::enterStop(std::size_t place)
     startNodes();
 }
 
-/// A first text often comes before the nodes start, at the same instant. People should see them
-/// running.
+/// Steps the engine until all nodes have started. A lesson's first text often precedes the nodes'
+/// starts at the same instant, but the reader should see running nodes.
 void LessonMachine::startNodes()
 {
     const bool atStart = isOnLessonPath() && !m_transition && m_phase != Phase::Over && lastEvent()
@@ -430,12 +433,13 @@ void LessonMachine::startNodes()
     }
     if (missing > 0) {
         m_starting = true;
-        m_stepped = lastEvent(); // do not ask again until there are new events
+        m_stepped = lastEvent(); // Do not request steps again until there are new events.
         send({.kind = Command::Step, .number = static_cast<std::uint64_t>(missing)});
     }
 }
 
-/// It passes later texts too, but not what is done after them.
+/// The search for the nodes' starts skips later texts at time zero, but stops at an action that
+/// follows such a text.
 EventId LessonMachine::eventShownFor(EventId text) const
 {
     auto shown = text;

@@ -1,4 +1,5 @@
-/// Tries, tasks and controls. Each of their runs is a branch of the session.
+/// The part of LessonMachine that handles tries, tasks and controls. Each of their runs is a branch
+/// of the session.
 
 #include "engine/lessons/machine.h"
 #include "engine/lessons/offer_checks.h"
@@ -12,7 +13,7 @@ namespace lightcone::lessons {
 
 namespace {
 
-/// The choice that the `set` lines among these leave the control at.
+/// Returns the index of the control's choice after the `set` lines in `lines` have been applied.
 std::size_t choiceAfter(const std::vector<std::string>& lines,
                         const scenario::parser::LessonControl& control)
 {
@@ -168,7 +169,8 @@ void LessonMachine::showHint()
 void LessonMachine::showSolution()
 {
     const auto task = m_attempt.task;
-    if (!task || offers().tasks[*task].isPuzzle()) { // its hints show the solution step by step
+    // A puzzle's hints show its solution step by step.
+    if (!task || offers().tasks[*task].isPuzzle()) {
         return;
     }
     resetAttempt();
@@ -199,9 +201,10 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     if (!isOffered(control) || isReturning()) {
         return;
     }
-    // If the previous choice has not run yet, this one replaces it.
+    // If the previous choice has not run yet, the new choice replaces it.
     const bool replaces = m_variant != PendingVariant::Nothing && m_attempt.comparison;
-    // Any other choice continues the current branch. A pending command may switch that branch.
+    // Any other choice continues the current branch. Defer the choice while a command is pending,
+    // because that command may switch branches.
     if (m_phase == Phase::Trying && m_waits && !replaces) {
         m_attempt.deferred.emplace_back(control, choice);
         return;
@@ -233,8 +236,9 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     m_attempt.mode = AttemptState::Mode::FreePlay;
     m_attempt.comparison = {control, {std::exchange(m_attempt.chosen[control], choice), choice}};
     auto text = scenarioOf(*m_lesson, lessonEnd(), withChoice(m_compared, which, choice));
-    // Without a load, all that a setting changes has happened by now. So it is shown again.
-    // A task needs the end at once, because its acts follow there.
+    // Without a load, all effects of a changed setting are already in the past, so the run is
+    // replayed from where it diverges. During a task, the run jumps to its end instead, because the
+    // reader's actions continue from there.
     const bool goesOn = which.setting.empty() || hasLoad(text) || m_attempt.task;
     showVariant(
         std::move(text),
@@ -259,14 +263,16 @@ void LessonMachine::compareChoices()
     m_output.jobs.push_back({kind, ++m_jobs.at(static_cast<std::size_t>(kind)), measure});
 }
 
-/// Judging a long run takes minutes, so nothing may wait for a judge that is no longer needed.
+/// Discards the task checker and cancels its job. Checking a long run takes minutes, so other work
+/// must not wait for a checker that is no longer needed.
 void LessonMachine::dropChecker()
 {
     m_taskCheck = {};
     ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Checking));
 }
 
-/// Whether this branch parts from the story, or from its variant, before that event.
+/// Returns true if the current branch forks from the lesson's run, or from a variant of that run,
+/// before `event`.
 bool LessonMachine::forksBefore(EventId event) const
 {
     const auto& all = m_snapshot.branches;
@@ -301,7 +307,8 @@ void LessonMachine::createChecker()
     m_output.changed = true;
 }
 
-/// Time stands still once no further event is possible, but a step may have to last.
+/// Advances the time to the end of the period for which the task's step must hold. Simulated time
+/// does not advance by itself once no further event is possible.
 void LessonMachine::runUntilHoldEnds()
 {
     const auto& status = m_attempt.status;
@@ -315,7 +322,8 @@ void LessonMachine::runUntilHoldEnds()
     }
 }
 
-/// At the pace of lessons, two seconds of heartbeats take most of a minute.
+/// Speeds up playback while the task's step must hold. At the normal pace of a lesson, two
+/// simulated seconds of heartbeats would take most of a minute.
 void LessonMachine::speedUpDuringHold()
 {
     using session::Pace;
@@ -327,7 +335,7 @@ void LessonMachine::speedUpDuringHold()
     const auto seconds = std::chrono::duration<double>(m_attempt.status.holdsFor).count();
     const Pace quick{Pace::Kind::Scaled, std::max(seconds / 4, 0.125)};
     if (!holds) {
-        send({Command::StartPlayback}); // at the reader's pace again
+        send({Command::StartPlayback}); // Return to the reader's pace.
     } else if (m_snapshot.pace.kind == quick.kind && m_snapshot.pace.factor < quick.factor) {
         m_hurries = true;
         send({.kind = Command::SetPace, .pace = quick});
@@ -344,7 +352,8 @@ std::optional<double> LessonMachine::holdProgress() const
                       0.0, 1.0);
 }
 
-/// Hands the events that the reader has seen to the judge, unless it is at work.
+/// Starts a job that checks the task against the events that the reader has seen. Does nothing
+/// while such a job is running.
 void LessonMachine::checkTask()
 {
     if (m_taskCheck.trace && m_taskCheck.trace != branch().trace) {
@@ -397,7 +406,8 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
         setPlaying(false);
         send({Command::StopPlayback});
         if (m_solved.insert(*m_attempt.task).second) {
-            // The grader needs this run, which an undo or the next choice would take away.
+            // Keep the solving run on a branch of its own for the grader. An undo or the next
+            // choice would otherwise remove the run.
             send({.kind = Command::Fork,
                   .event = lastEvent(),
                   .text = "✓ "

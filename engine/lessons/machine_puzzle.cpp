@@ -1,4 +1,4 @@
-/// An attempt at a puzzle: its beginning, its score and its hints.
+/// The part of LessonMachine that starts a puzzle, tracks its score and gives hints.
 
 #include "engine/lessons/machine.h"
 
@@ -15,7 +15,8 @@ std::optional<std::size_t> LessonMachine::firstPuzzle() const
                                 : std::nullopt;
 }
 
-/// The lesson's last text describes the position, and stays visible during the puzzle.
+/// Starts the first puzzle when the lesson reaches its last text. That text describes the starting
+/// position, and stays visible during the puzzle.
 void LessonMachine::beginPuzzleIfReached()
 {
     const auto puzzle = firstPuzzle();
@@ -33,7 +34,8 @@ void LessonMachine::beginPuzzleIfReached()
     }
 }
 
-/// If the choices are invalid, the attempt is not restricted, and its checker reports the error.
+/// Restricts the reader to the choices that the puzzle allows. If the puzzle's list of choices is
+/// invalid, nothing is restricted, and the task checker reports the error.
 void LessonMachine::restrictChoices(const scenario::parser::Task& task)
 {
     if (!m_playsPuzzles || !task.isPuzzle() || !branch().trace) {
@@ -85,8 +87,9 @@ void LessonMachine::returnToSolution()
     continueReturnToSolution();
 }
 
-/// Undoes one choice at a time, because undoing can remove a branch, and continue on its parent.
-/// A branch whose choices cannot be undone is forked instead.
+/// Undoes the player's choices until the attempt matches the stored solution again. Each call
+/// undoes only one choice, because an undo can remove a branch and switch to its parent. If the
+/// choices cannot be undone, the branch is forked instead.
 void LessonMachine::continueReturnToSolution()
 {
     const auto progress = m_attempt.returnsToSolution && !m_waits ? puzzleProgress() : std::nullopt;

@@ -1,4 +1,4 @@
-/// What a LessonMachine knows of the run, and what it lets the views see.
+/// The part of LessonMachine that tracks the run, and decides which events the views may show.
 
 #include "engine/lessons/machine.h"
 #include "engine/trace/index.h"
@@ -74,7 +74,8 @@ void LessonMachine::followEnd()
     send({Command::FollowEnd, lastEvent(), now()});
 }
 
-/// At the end of the run the cursor follows new events, so that acts continue this branch.
+/// Moves the cursor to a stop's event. At the end of the run, the cursor follows new events
+/// instead, so that the reader's actions continue this branch and do not fork it.
 void LessonMachine::moveCursorToStop(EventId event)
 {
     const bool nothingAfter = m_stopIndex + 1 >= m_outline.stops().size();
@@ -146,7 +147,8 @@ void LessonMachine::updateSnapshot(const session::Snapshot& snapshot,
     } else if (m_cursor.followsEnd || m_cursor.event > lastEvent()) {
         m_cursor = {lastEvent(), now()};
     }
-    // A variant has a story of its own, but belongs to the lesson.
+    // The reader has left the lesson if the branch comes from another scenario. A variant also has
+    // its own scenario, but still belongs to the lesson.
     if (branch().scenarioRoot != story && m_phase != Phase::Trying && !isReturning()) {
         forgetResumePoint();
     }
@@ -182,13 +184,15 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     speedUpDuringHold();
 }
 
-/// Follows new texts while the reader plays freely, and answers that were given elsewhere.
+/// Rebuilds the outline and updates the current stop. This picks up texts that appear during free
+/// play, and answers that were given outside the machine.
 void LessonMachine::syncWithOutline()
 {
     const auto before = m_outline.stops();
     rebuildOutline();
     if (m_starting && currentStop() != nullptr) {
-        // The steps that start the nodes may pass further texts. The reader stays at this one.
+        // The steps that start the nodes may pass later texts, but the reader stays at the current
+        // text.
         m_starting = !hasFinished();
         enterStop(m_stopIndex);
         return;
@@ -203,7 +207,8 @@ void LessonMachine::syncWithOutline()
     }
 }
 
-/// Another branch: after an act in the past, an undo, or by choice.
+/// Resets the lesson's state after the current branch has changed. That happens after an action in
+/// the past, after an undo, or when the reader selects a branch.
 void LessonMachine::handleBranchChange()
 {
     const bool moved = std::exchange(m_transition, {}).has_value();
@@ -228,7 +233,7 @@ void LessonMachine::handleBranchChange()
     }
 }
 
-/// Shows the text of the moment that the reader looks at.
+/// Shows the text that belongs to the cursor's position.
 void LessonMachine::selectStopAtCursor()
 {
     rebuildOutline();

@@ -1,4 +1,4 @@
-/// Leaving the story for what the reader tries, and coming back to it.
+/// The part of LessonMachine that suspends the lesson while the reader experiments, and resumes it.
 
 #include "engine/lessons/machine.h"
 
@@ -8,7 +8,7 @@
 namespace lightcone::lessons {
 namespace {
 
-/// The last event up to `most` that two runs have in common.
+/// Returns the last event of the common prefix of two runs. Compares at most `maximum` events.
 EventId lastInCommon(const trace::Trace& one, const trace::Trace& other, std::uint64_t maximum)
 {
     std::uint64_t same = 0;
@@ -45,7 +45,8 @@ LessonEnd LessonMachine::lessonEnd() const
     if (m_phase == Phase::Over || currentStop() == nullptr) {
         return {lastEvent(), now()};
     }
-    // A verdict's lines are not known, so the last text or question before it counts.
+    // It is not known which scenario lines have run at a verdict, so use the last text or question
+    // before the verdict.
     auto place = m_stopIndex;
     while (place > 0 && m_outline.stops()[place].kind == StopPoint::Kind::Verdict) {
         --place;
@@ -54,7 +55,7 @@ LessonEnd LessonMachine::lessonEnd() const
     return {text.at, timeOf(text.at), m_outline.textIndexOf(text) + 1};
 }
 
-/// Remembers the place in the story.
+/// Remembers the current position in the lesson, so that the reader can return to it.
 void LessonMachine::saveResumePoint()
 {
     m_starting = false;
@@ -89,7 +90,8 @@ void LessonMachine::exploreFreely()
     }
 }
 
-/// Stops the story where it is. Events ahead stay hidden until the engine has caught up.
+/// Suspends the lesson at its current position. Later events stay hidden until the engine has
+/// caught up.
 void LessonMachine::suspendLesson()
 {
     m_transition.reset();
@@ -116,7 +118,7 @@ void LessonMachine::handleUserAct()
         suspendLesson();
         m_waits = true;
         m_plays = m_wantsPlay = !m_stepsManually;
-        // A solution that the reader goes on from is not the reader's own.
+        // Acting on a shown solution ends the task, because that run is not the reader's own work.
         m_attempt.task =
             m_attempt.mode == AttemptState::Mode::Solution ? std::nullopt : m_attempt.task;
         m_attempt.mode = AttemptState::Mode::FreePlay;
@@ -138,7 +140,7 @@ void LessonMachine::setPlaying(bool plays)
     m_stepsManually = false;
     m_plays = m_wantsPlay = true;
     if (parts) {
-        // The story keeps its branch as it is.
+        // Continue on a fork, so that the lesson's branch stays unchanged.
         send({.kind = Command::Fork, .event = m_cursor.event, .text = m_translations.explored});
     }
     updateWhileSuspended();
@@ -155,7 +157,8 @@ void LessonMachine::showVariant(std::string scenario, std::string name, PendingV
     send({.kind = Command::RunVariant, .text = std::move(name), .scenario = std::move(scenario)});
 }
 
-/// Follows the engine while the run goes on without its script.
+/// Updates the machine from the engine's state while the run continues without the scenario's
+/// lines.
 void LessonMachine::updateWhileSuspended()
 {
     if (m_waits || m_transition) {
@@ -203,7 +206,8 @@ void LessonMachine::returnToLesson()
     hideNothing();
     auto& left = *m_resumePoint;
     if (lessonBranch() == nullptr) {
-        // The reader has removed the lesson's branch: the first one has its beginning.
+        // The reader has removed the lesson's branch. Use the first branch, which contains the
+        // lesson's beginning.
         left = {.branch = m_snapshot.branches.front().id, .changed = true, .script = left.script};
     }
     if (left.branch != m_snapshot.current || left.script) {
@@ -221,7 +225,8 @@ void LessonMachine::returnToLesson()
     finishReturn();
 }
 
-/// Shows the place where the lesson was left, as soon as its branch is there.
+/// Shows the stop at which the reader left the lesson, once the session has switched to the
+/// lesson's branch.
 void LessonMachine::finishReturn()
 {
     if (m_waits) {

@@ -12,7 +12,8 @@
 namespace lightcone::lessons {
 namespace {
 
-/// All that a pointer can do to links, for the keyboard.
+/// Returns menu entries for the node's links, so that every link action of the mouse is also
+/// available from the keyboard.
 std::vector<faults::actions::MenuAction> actsOnLinks(const trace::RunInfo& about,
                                                      const trace::ClusterState& state, NodeId node,
                                                      const render::Vocabulary& vocabulary)
@@ -64,12 +65,14 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         return menuActions(menu, target, faults::actions::Frontend::Window,
                            vocabulary.phrases.get());
     };
-    // A load takes the first free client, so the last one is the least likely to hang in a request.
+    // Send from the last client. A load uses the first free client, so the last client is the least
+    // likely to be blocked in a request.
     const auto from =
         about.clients.size() > 1 && !vocabulary.staging && trace::capabilitiesOf(about).seesStart
         ? " from " + about.clients.back()
         : "";
-    // The protocol's own requests speak of roles, so a lesson that hides those has none.
+    // The labels of protocol-specific requests mention roles, so omit those requests if the lesson
+    // hides roles.
     MenuGroup protocol{Kind::Protocol};
     if (known != nullptr && render::stagingOf(vocabulary).roles.all) {
         for (const auto& each : render::offeredRequestsOf(about, state, node)) {
@@ -77,7 +80,7 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         }
     }
     MenuGroup requests{Kind::Requests};
-    if (!vocabulary.staging) { // the samples are not in a lesson's words
+    if (!vocabulary.staging) { // The sample requests do not use a lesson's own terms.
         for (const auto& sample : render::mainRequestSamplesOf(about)) {
             requests.acts.push_back({render::requestLineOf(about, state, sample, node),
                                      translateAndFill(vocabulary, "Request {sample}", {sample})});

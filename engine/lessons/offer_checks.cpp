@@ -13,7 +13,7 @@
 namespace lightcone::lessons {
 namespace {
 
-/// Runs the lesson with further lines. The error is the first of these lines that fails.
+/// Runs the lesson with `lines` appended. Returns an error for the first appended line that fails.
 Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
                                       const std::vector<std::string>& lines, const Progress& work)
 {
@@ -33,7 +33,7 @@ Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
     return recording;
 }
 
-/// The first line that the lesson's protocol cannot read.
+/// Returns an error for the first line that is invalid for the lesson's protocol.
 Result<void> checkSyntax(const scenario::parser::Plan& plan, const std::vector<std::string>& lines)
 {
     for (const auto& text : lines) {
@@ -74,7 +74,7 @@ Result<void> checkControlSyntax(const scenario::parser::Plan& plan,
     return checkMetricSyntax(plan.scenario, control);
 }
 
-/// Collects failed checks as sentences that name their offer.
+/// Collects failed checks as messages that name the try, task or control concerned.
 class DiagnosticList
 {
 public:

@@ -57,7 +57,7 @@ QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
         }
         const auto again = answers.find(i);
         if (again == answers.end() && line.userAnswer->empty()) {
-            continue; // of a recording, and not answered
+            continue; // This question of a recording has not been answered.
         }
         ++score.decided;
         if ((again != answers.end() ? again->second : *line.userAnswer) == line.correctAnswer) {

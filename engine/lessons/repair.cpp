@@ -11,7 +11,7 @@
 namespace lightcone::lessons {
 namespace {
 
-/// Whether the card lists the request of this offer as a `repair`.
+/// Returns true if `line` sends a request that the protocol's card lists as a `repair`.
 bool isRepairOffer(const trace::RunInfo& about, const std::string& line)
 {
     return std::ranges::any_of(about.card.pictures.episodes, [&](const node::EpisodeCard& row) {
@@ -24,8 +24,9 @@ bool isRepairOffer(const trace::RunInfo& about, const std::string& line)
     });
 }
 
-/// Returns the inverse of a fault. For links and rules, one line repairs all: a line for each could
-/// find nothing left to do, and a rule need not have a name.
+/// Returns the action that undoes a fault. For links and rules, returns one action that repairs all
+/// of them. With one action per fault, a later action could find nothing left to repair, and a rule
+/// may have no name to refer to.
 std::optional<faults::actions::Act> widestRepairOf(const faults::actions::Act& fault)
 {
     using namespace faults::actions;
@@ -42,11 +43,14 @@ std::optional<faults::actions::Act> widestRepairOf(const faults::actions::Act& f
     }
 }
 
-/// A protocol's own faults have no inverse verb. The card names the offers that repair them.
+/// Adds the requests that repair protocol-specific faults. Such faults have no inverse action, so
+/// the protocol's card names the requests that repair them.
 void addRepairOffers(std::vector<std::string>& lines, const trace::RunInfo& about,
                      trace::ClusterState state)
 {
-    for (auto& node : state.nodes) { // a paused node makes no offers, but is resumed first
+    // Treat paused nodes as running. A paused node offers no requests, but an earlier line resumes
+    // it.
+    for (auto& node : state.nodes) {
         node.life = node.life == trace::Life::Paused ? trace::Life::Up : node.life;
     }
     for (const auto& member : about.members) {
@@ -75,14 +79,16 @@ std::vector<std::string> repairLines(const trace::Trace& trace, const trace::Clu
     };
     for (const auto* fault : list->activeAt(state.event)) {
         const auto verb = verbOf(fault->act);
-        // No line restores a connection that the network itself has lost.
+        // No action can restore a connection that the network itself has lost.
         const bool isLostConnection =
             verb == Verb::Cut && trace[fault->start].kind == trace::Kind::Note;
         if (verb != Verb::Crash && verb != Verb::Pause && !isLostConnection) {
             add(widestRepairOf(fault->act));
         }
     }
-    // Other faults stop nodes too, such as a full disk, and a region may be partly back.
+    // Restart and resume nodes by their current state, not by the list of faults. Other faults,
+    // such as a full disk, also stop nodes, and some nodes of a crashed region may be running
+    // again.
     for (const auto& node : state.nodes) {
         if (node.life == trace::Life::Crashed || node.life == trace::Life::Paused) {
             add(repairOf(faults::actions::Act(faults::actions::NodeAction{

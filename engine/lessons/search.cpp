@@ -22,12 +22,13 @@ bool startsWithHan(std::string_view text)
     return first >= 0xE4 && first <= 0xE9;
 }
 
-/// "Primary-and-backups" becomes "primary" and "backup", and "Paxos算法" becomes "paxos" and
-/// "算法".
+/// Splits a text into normalised search words. For example, "Primary-and-backups" becomes "primary"
+/// and "backup", and "Paxos算法" becomes "paxos" and "算法".
 std::vector<std::string> searchTokensIn(std::string_view text)
 {
     constexpr std::array<std::string_view, 6> idle{"a", "an", "and", "by", "of", "the"};
-    // The blocks of UTF-8 with general, Chinese and full-width punctuation, and the Chinese "of".
+    // These byte sequences separate words: the UTF-8 prefixes of general, Chinese and full-width
+    // punctuation, and the Chinese word for "of".
     constexpr std::array<std::string_view, 4> marks{"\xE2\x80", "\xE3\x80", "\xEF\xBC", "的"};
     std::vector<std::string> words(1);
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -61,7 +62,9 @@ std::vector<std::string> searchTokensIn(std::string_view text)
     return words;
 }
 
-/// At the beginning of a word: "cap" is not in "escape". Chinese has no blanks between its words.
+/// Returns the best rank that the phrase gets among the terms. A match must start at the beginning
+/// of a word, so "cap" does not match "escape". A Chinese phrase may match anywhere, because
+/// Chinese has no spaces between words.
 int rankOfPhrase(const std::string& phrase, const std::vector<SearchTerm>& terms)
 {
     const auto joined = [](std::string text) {
@@ -79,7 +82,7 @@ int rankOfPhrase(const std::string& phrase, const std::vector<SearchTerm>& terms
     return rank;
 }
 
-/// How much of a query a lesson has. A Chinese character has the weight 1, and any other word the
+/// How much of a query matches a lesson. A Chinese character has weight 1 and any other word has
 /// weight 2, because most Chinese words have two characters.
 struct QueryCoverage
 {
@@ -88,12 +91,14 @@ struct QueryCoverage
     int totalWeight = 0;
 };
 
-/// Splits Chinese characters into the phrases that rank best: "轮询分发" has the phrase "轮询".
-/// One character out of several is no phrase.
+/// Splits Chinese text into the phrases that rank best, and returns their coverage. For example,
+/// "轮询分发" contains the phrase "轮询". A phrase has at least two characters, unless the whole
+/// text is one character.
 QueryCoverage coverageOfHanText(const std::string& text, const std::vector<SearchTerm>& terms)
 {
     const auto count = text.size() / hanBytes;
-    std::vector<std::pair<int, int>> best(count + 1); // by start: weighted rank and found weight
+    // Best[i] holds the weighted rank and the found weight of the text from character i on.
+    std::vector<std::pair<int, int>> best(count + 1);
     for (auto start = count; start-- > 0;) {
         best[start] = best[start + 1];
         for (auto length = std::min<std::size_t>(count, 2); start + length <= count; ++length) {
@@ -175,7 +180,7 @@ int rankOf(std::string_view typed, const std::vector<SearchTerm>& terms)
     if (sum.totalWeight == 0) {
         return 0;
     }
-    // Scattered words count half.
+    // Words that match separately, and not as one phrase, get half of their rank.
     return std::max(rankOfPhrase(fmt::to_string(fmt::join(words, " ")), terms),
                     2 * sum.foundWeight < sum.totalWeight ? 0
                                                           : sum.weightedRank / sum.totalWeight / 2);

@@ -16,7 +16,8 @@ namespace {
 
 using session::LineResult;
 
-/// A task without buttons offers the requests of its solution below the hint.
+/// Returns the request and load lines of a task's solution, which are offered below the hint.
+/// Returns nothing if the task has its own buttons.
 std::vector<std::string> requestsOf(const scenario::parser::Task& task)
 {
     std::vector<std::string> lines;
@@ -287,7 +288,8 @@ private:
         }
         const bool isLost =
             !m_attempt.counts || m_attempt.status.state == TaskStatus::State::Failed;
-        // The standing changes its height with each click, so the buttons come first.
+        // Put the buttons above the status text, because the height of that text changes with each
+        // click.
         for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
             add(Kind::Button, translated(task.buttons[i].label), fmt::format("taskButton {}", i));
         }
@@ -374,7 +376,8 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Voc
     const auto& all = machine.offers();
     const auto& trial = machine.attempt();
     const auto& reported = machine.translations().translate;
-    // While the reader works on a task, its text, buttons and hint need the room.
+    // Hide the offers while the reader works on a task, because the task's text, buttons and hint
+    // need the space.
     const bool isIdle = machine.hasEnded()
         && !(trial.allowed && all.tasks.size() == 1 && all.tries.empty())
         && (!trial.task || trial.mode != AttemptState::Mode::FreePlay

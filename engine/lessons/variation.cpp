@@ -12,13 +12,14 @@
 namespace lightcone::lessons {
 namespace {
 
-/// Its event marks the lesson's end in a run with other settings.
+/// The line whose event marks the lesson's end in a run with other settings.
 constexpr std::string_view endOfLesson = "expect true";
 
-/// Tells the reader's acts from the lines of a try or a solution.
+/// The comment that separates the reader's actions from the lines of a try or a solution.
 constexpr std::string_view readersActs = "# The reader's acts\n";
 
-/// How much longer than the whole lesson a line without `within` waits with other settings.
+/// In a run with other settings, an `until` line without `within` waits at most for the length of
+/// the whole lesson plus this time.
 constexpr Duration longerWait = std::chrono::seconds(5);
 
 bool isText(const scenario::parser::Line& line)
@@ -32,7 +33,8 @@ bool isIntervention(const scenario::parser::Line& line)
     return line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event;
 }
 
-/// What becomes of a line of the lesson with other settings; empty: it is left out.
+/// Rewrites a lesson's line for a run with other settings. Returns an empty string if the line is
+/// dropped.
 std::string withOtherSettings(scenario::parser::Line line, Duration longestWait)
 {
     if (auto* until = std::get_if<scenario::parser::Until>(&line.statement)) {
@@ -49,7 +51,7 @@ std::string withOtherSettings(scenario::parser::Line line, Duration longestWait)
     return toText(line) + "\n";
 }
 
-/// The lesson's text up to its end, with those settings. Comments and stage lines stay.
+/// Returns the lesson's text up to `end`, with `settings` applied. Keeps comments and stage lines.
 std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd& end,
                        const std::vector<scenario::parser::Setting>& settings)
 {
@@ -58,7 +60,7 @@ std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd
         std::erase_if(cluster.settings, [&](const auto& each) { return each.key == setting.key; });
         cluster.settings.push_back(setting);
     }
-    std::map<std::size_t, std::string> replaced; // by the number of the physical line
+    std::map<std::size_t, std::string> replaced; // keyed by line number in the file
     const auto replace = [&](std::size_t first, std::size_t last, const std::string& text) {
         for (auto number = first; number <= last; ++number) {
             replaced[number] = number == first ? text : std::string();
@@ -90,7 +92,8 @@ std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd
     return settings.empty() ? text : fmt::format("{}{}\n", text, endOfLesson);
 }
 
-/// The choices of the lesson's controls in a cluster line, if they are not the lesson's.
+/// Returns the settings in `cluster` that are choices of the lesson's controls and differ from the
+/// lesson's own settings.
 std::vector<scenario::parser::Setting>
 settingsChosenIn(const scenario::parser::Scenario& lesson,
                  const scenario::parser::ClusterLine& cluster)
@@ -109,8 +112,8 @@ settingsChosenIn(const scenario::parser::Scenario& lesson,
     return settings;
 }
 
-/// Without those that the lesson has anyway. A control's first choice may be the protocol's
-/// default.
+/// Returns `settings` without the values that the lesson already uses. If the lesson's cluster line
+/// omits a setting, the control's initial choice counts as the lesson's value.
 std::vector<scenario::parser::Setting> changesIn(const scenario::parser::Scenario& lesson,
                                                  std::vector<scenario::parser::Setting> settings)
 {
@@ -136,7 +139,8 @@ bool marksItsEnd(const scenario::parser::Scenario& run)
     });
 }
 
-/// Release 0.3 ran a choice as the acts of the lesson and of the reader, at their old times.
+/// Returns true if release 0.3 saved `run` for a control's choice. That release wrote only the
+/// actions of the lesson and the reader, at their original times, without texts or an end marker.
 bool isChoiceOfOldRelease(const scenario::parser::Scenario& lesson,
                           const scenario::parser::Scenario& run)
 {
@@ -144,7 +148,7 @@ bool isChoiceOfOldRelease(const scenario::parser::Scenario& lesson,
         && !marksItsEnd(run);
 }
 
-/// The earliest time, from the lesson's end, of a line that runs after this event.
+/// Returns the earliest time at which a line can run after `event`, relative to the lesson's end.
 Duration timeOfLineAfter(const trace::Trace& trace, const LessonEnd& end, EventId event)
 {
     if (event <= end.event) {

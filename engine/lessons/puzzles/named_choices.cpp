@@ -19,7 +19,8 @@ bool hasNameOf(const MessageName& name, const trace::Trace& trace, EventId messa
         && trace.about().nameOf(send.peer) == name.to.source.text;
 }
 
-/// Returns the messages in flight after `last` with the name's type and ends, the oldest first.
+/// Returns the messages that are in flight after `last` and match the type, sender and receiver in
+/// `name`, oldest first.
 std::vector<EventId> messagesNamed(const MessageName& name, const trace::Trace& trace, EventId last)
 {
     using trace::Kind;
@@ -35,7 +36,7 @@ std::vector<EventId> messagesNamed(const MessageName& name, const trace::Trace& 
     return messages;
 }
 
-/// Spells `pick` as `deliver` or `fire`.
+/// Returns the action as text, with `pick` replaced by the equivalent `deliver` or `fire`.
 std::string spellingOfChoice(faults::actions::Act act)
 {
     using faults::actions::Verb;

@@ -42,7 +42,8 @@ bool isTimeValue(const describe::Value& value)
             || held.kind() == describe::ShapeKind::Duration);
 }
 
-/// Leaves out details and times. A write that is not forced shifts all later times, for example.
+/// Returns the differences between two states, without detail fields and time values. Times differ
+/// too easily: for example, one write that is not forced shifts all later times.
 std::vector<describe::Change> differencesOfStates(const describe::Value& one,
                                                   const describe::Value& other,
                                                   const trace::RunInfo& about)
@@ -86,9 +87,10 @@ public:
         }
     }
 
-    /// The correct protocol marks the rules that it follows, and the card says which of them the
-    /// bug breaks. If no differing step has marked such a rule, as when the bug skips a wait, the
-    /// card's first one counts.
+    /// Finds the step in which the bug first acts, and the rule that the bug violates. The correct
+    /// protocol marks the rules that each step follows, and the card lists the rules that the bug
+    /// violates. If no differing step has marked such a rule, for example because the bug skips a
+    /// wait, the first rule in the card's list is used.
     void findBug(const StepPair& starts)
     {
         for (const auto& [steps, choice] : correspondingSteps(starts)) {
@@ -128,7 +130,8 @@ private:
         return differencesOfStates(stateOf(0), stateOf(1), traceOf(0).about());
     }
 
-    /// Returns the differences that a step adds to those that the node's states had before it.
+    /// Returns the differences between the node's states in the two runs that this step has
+    /// introduced.
     [[nodiscard]] std::vector<describe::Change> newDifferences(const StepPair& steps) const
     {
         const auto node = traceOf(0)[steps[0]].node;
@@ -144,7 +147,8 @@ private:
         return after;
     }
 
-    /// Messages differ if the player can tell them apart: by their ends, their type or their label.
+    /// Compares the effects of a choice in the two runs. Messages count as different only if the
+    /// player can see the difference: in the sender, the receiver, the type or the label.
     void compareOutcome(PuzzleComparison::ComparedChoice& choice) const
     {
         const auto isSend = [](const trace::Event& event) {
@@ -168,8 +172,9 @@ private:
         }
     }
 
-    /// Pairs the steps of the prepared position, and those of the choices up to the first one with
-    /// another outcome. Later steps can differ without the bug acting in them.
+    /// Pairs the steps of the two runs: first the steps of the starting position, then those of
+    /// each choice. Stops after the first choice whose outcomes differ, because later steps can
+    /// differ even where the bug does not act.
     [[nodiscard]] std::vector<std::pair<StepPair, std::optional<std::size_t>>>
     correspondingSteps(const StepPair& starts) const
     {
@@ -197,7 +202,8 @@ private:
         return pairs;
     }
 
-    /// Compares what the steps write, how they write it, what they send at once, and the states.
+    /// Returns true if the two steps differ in their writes, the writes' sync modes, the messages
+    /// that they send immediately, or the resulting states.
     [[nodiscard]] bool stepsDiffer(const StepPair& steps) const
     {
         const auto effectsOf = [&](std::size_t side) {

@@ -83,7 +83,8 @@ private:
         return latestStepAt(side, last).title;
     }
 
-    /// A step that follows no rule has only its trigger as a headline. Its note says what it did.
+    /// Adds the note of the latest step if that step follows no named rule. The headline of such a
+    /// step shows only the trigger, and the note says what the step did.
     void addNoteOfUnnamedStep(std::vector<std::string>& lines, std::size_t side, EventId last) const
     {
         const auto& trace = traceOf(side);
@@ -114,7 +115,8 @@ private:
                             : "Impossible in this run");
     }
 
-    /// Plain values say more than whole records, so they come first.
+    /// Formats up to two state fields that differ between the runs. Plain values come first,
+    /// because they are more informative than whole records.
     [[nodiscard]] std::string valuesOf(const ComparedChoice& choice, std::size_t side) const
     {
         constexpr std::size_t maxValues = 2;
@@ -197,7 +199,8 @@ private:
              row.moment});
     }
 
-    /// Many bugs begin with a write, which the player does not see.
+    /// Describes the disk writes of the step in which the bug acts. Many bugs begin with a write,
+    /// which the player cannot otherwise see.
     [[nodiscard]] std::vector<std::string> writesOf(std::size_t side) const
     {
         const auto& trace = traceOf(side);
@@ -255,7 +258,8 @@ private:
     PuzzleReview m_review;
 };
 
-/// Returns the rules that the node in which the bug first acted follows in the correct run.
+/// Finds the node on which the bug first acted, and returns the rules that this node follows in the
+/// correct run.
 std::set<std::string> rulesOfNodeWithBug(const PuzzleComparison& comparison)
 {
     const auto& trace = *comparison.runs[PuzzleComparison::correct].trace;
@@ -299,7 +303,8 @@ std::optional<session::RuleSourceLocation> codeOfBrokenRule(const PuzzleComparis
     }
     const auto locations = session::codeOfRule(session::codeFolderOf(resources, plan.about.card.id),
                                                comparison.rule->name);
-    // A file in which the node has followed no other rule belongs to another mode or role.
+    // Prefer source files that contain another rule which the node has followed. Any other file
+    // belongs to a different mode or role.
     const auto followed = rulesOfNodeWithBug(comparison);
     const auto rankOf = [&](const session::RuleSourceLocation& location) {
         const bool isUnused = std::ranges::none_of(followed, [&](std::string_view rule) {

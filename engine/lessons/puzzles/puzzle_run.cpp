@@ -15,7 +15,8 @@ namespace {
 Result<scenario::parser::PlanPtr> planOfPuzzle(const scenario::parser::Scenario& lesson,
                                                PuzzleRun::Protocol protocol)
 {
-    // A saved attempt has the player's actions too.
+    // Parse only the lesson's own lines, because a saved attempt also contains the player's
+    // actions.
     auto scenario = scenario::parser::parseScenario(lessonWithLines(lesson, {}), lesson.file);
     auto plan = scenario ? preparePlan(*scenario) : scenario.error();
     if (plan && injectedBugOf(**plan) == nullptr) {
@@ -42,7 +43,9 @@ Result<PuzzleRun> PuzzleRun::start(const scenario::parser::Scenario& lesson,
         run.m_simulation->closeQuestion();
     }
     for (const auto& failure : run.runner().failures()) {
-        if (failure.line != 0) { // the bug may already have violated an invariant
+        // Only failed lines are errors. A failure without a line is an invariant that the bug may
+        // already have violated.
+        if (failure.line != 0) {
             return fail((protocol == Protocol::Correct ? "without the bug, " : "")
                         + failure.sentence());
         }

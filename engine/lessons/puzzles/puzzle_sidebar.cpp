@@ -95,7 +95,8 @@ private:
         addHints();
     }
 
-    /// The next choice takes the idea's position, and is shown only until the player has chosen.
+    /// Adds the puzzle's hints. The hint that reveals the next choice replaces the general hint,
+    /// and is shown only until the player makes a choice.
     void addHints()
     {
         if (m_attempt.hintedChoices == m_progress.choices && m_progress.shortestKnown > 0) {

@@ -14,7 +14,8 @@
 namespace lightcone::lessons {
 namespace {
 
-/// A student stops as soon as the task is solved. In a run with other times that can be later.
+/// Extra time for replaying an attempt if the lesson's timing has changed. A student stops as soon
+/// as the task is solved, and with other timing the task may be solved later.
 constexpr Duration graceOfOtherRuns = std::chrono::seconds(2);
 
 Result<scenario::parser::PlanPtr> planOfLessonText(const std::string& text, const std::string& file)
@@ -23,7 +24,8 @@ Result<scenario::parser::PlanPtr> planOfLessonText(const std::string& text, cons
     return parsed ? preparePlan(std::move(*parsed)) : parsed.error();
 }
 
-/// A lesson needs a text to offer tasks. One at its beginning leaves the time of its end as it is.
+/// Returns the lesson with at least one text, which a lesson needs to offer tasks. A missing text
+/// is inserted at the beginning, where it does not change the time at which the lesson ends.
 Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr& lesson)
 {
     const auto isText = [](const scenario::parser::PlannedLine& line) {
@@ -33,7 +35,8 @@ Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr&
     if (std::ranges::any_of(lesson->lines, isText)) {
         return lesson;
     }
-    auto text = lessonWithLines(lesson->scenario, {}); // its cluster is one line
+    // In this text, the cluster line is always a single line.
+    auto text = lessonWithLines(lesson->scenario, {});
     std::size_t belowCluster = 0;
     for (std::size_t line = 0; line < lesson->scenario.cluster.firstLine; ++line) {
         belowCluster = text.find('\n', belowCluster) + 1;
@@ -41,7 +44,8 @@ Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr&
     return planOfLessonText(text.insert(belowCluster, "say \"Begin.\"\n"), lesson->scenario.file);
 }
 
-/// What the student did, for the teacher's lesson. Numbers of events count only in the same run.
+/// Adapts the student's actions for replay on the teacher's lesson. If the two lessons end at
+/// different times, the event numbers are dropped, because they are valid only in an identical run.
 Result<LessonVariation> variationFor(const scenario::parser::Scenario& lesson,
                                      const StudentBranch& branch, const Progress& work)
 {
@@ -78,8 +82,9 @@ Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task,
                      .at = status->event ? trace[status->event].at : Instant{}};
 }
 
-/// Among attempts that solve nothing, the one that came furthest says best what is missing. Then
-/// the one that the window named after the task.
+/// Returns true if `one` should replace `other` as the task's grade. A solved grade is never
+/// replaced. Otherwise the attempt that got furthest wins, because it shows best what is missing.
+/// In a tie, the branch that the window named after the task wins.
 bool isBetterGrade(const TaskGrade& one, const TaskGrade& other, std::size_t task)
 {
     const auto rank = [suffix = fmt::format(" {}", task + 1)](const TaskGrade& grade) {
@@ -133,7 +138,8 @@ std::vector<const scenario::parser::Ask*> asksIn(const scenario::parser::Plan& p
     return asks;
 }
 
-/// A question is found by its text. One that the teacher has reworded is found by its choices.
+/// Copies the student's answers into `grades`. Questions are matched by their text. A question that
+/// the teacher has reworded is matched by its position and its choices.
 void takeAnswers(const scenario::parser::Plan& lesson, const scenario::parser::Plan& branch,
                  std::vector<AnswerGrade>& grades)
 {
@@ -143,7 +149,7 @@ void takeAnswers(const scenario::parser::Plan& lesson, const scenario::parser::P
         const auto* asked = line < branch.lines.size()
             ? scenario::interpreter::statementOf<scenario::parser::Ask>(branch.lines[line])
             : nullptr;
-        if (asked == nullptr || answer.empty()) { // a jump passes a question without an answer
+        if (asked == nullptr || answer.empty()) { // Skipping ahead leaves an empty answer.
             continue;
         }
         auto place = static_cast<std::size_t>(std::ranges::find(own, asked) - own.begin());
@@ -221,8 +227,8 @@ std::string restartedSession(const scenario::parser::Plan& lesson, std::string_v
             }
         }
     }
-    // The answers have a branch of their own, because an act ends the lines of the one that is
-    // told.
+    // The answers get a branch of their own, because an action ends the scenario lines of the
+    // branch on which the lesson is shown.
     std::vector<session::SavedBranch> kept{
         {"answers", 0, {}, false, withMetadata(lesson.scenario.text, marks)}};
     const auto all = session::readBranches(session, {});

@@ -22,14 +22,15 @@ bool isAnAct(const Statement& statement)
     return std::holds_alternative<scenario::parser::Act>(statement);
 }
 
-/// Texts, questions and expectations do not change what the nodes do.
+/// Returns true for actions and waits. Texts, questions and expectations do not affect the nodes.
 bool movesTheRun(const Statement& statement)
 {
     return isAnAct(statement) || std::holds_alternative<scenario::parser::Until>(statement)
         || std::holds_alternative<scenario::parser::RunFor>(statement);
 }
 
-/// A run with other settings waits less strictly.
+/// Removes the time limit of an `until` statement before a comparison, because a run with other
+/// settings relaxes those limits.
 Statement withoutLimit(Statement statement)
 {
     const auto* until = std::get_if<scenario::parser::Until>(&statement);
@@ -59,15 +60,17 @@ std::vector<Statement> movesIn(const std::vector<std::string>& lines)
     return moves;
 }
 
-/// An act by hand ends a branch's lines early, so either can be the longer one.
+/// Returns true if both lists are non-empty and one is a prefix of the other. Either list can be
+/// the longer one, because a manual action ends a branch's scenario lines early.
 bool beginAlike(const std::vector<Statement>& one, const std::vector<Statement>& other)
 {
     const auto [left, right] = std::ranges::mismatch(one, other);
     return !one.empty() && !other.empty() && (left == one.end() || right == other.end());
 }
 
-/// How many lines of the branch are the lesson's; nothing if it lacks an act of the lesson. The
-/// teacher may have changed texts and waits since.
+/// Returns how many of the branch's first lines come from the lesson, or nullopt if the branch
+/// lacks one of the lesson's actions. Texts and waits may differ, because the teacher may have
+/// edited them since the student saved the session.
 std::optional<std::size_t> linesOfLesson(const scenario::parser::Plan& branch,
                                          const std::vector<Statement>& lesson)
 {
@@ -88,7 +91,8 @@ std::optional<std::size_t> linesOfLesson(const scenario::parser::Plan& branch,
     return std::none_of(next, lesson.end(), isAnAct) ? std::optional(count) : std::nullopt;
 }
 
-/// The last event of the branch's first lines, if nobody acts.
+/// Runs the first `count` lines of the branch without manual actions. Returns the last event, or
+/// `atMost` if that is earlier.
 EventId endOfLines(const scenario::parser::Plan& branch, std::size_t count, EventId atMost)
 {
     auto plan = std::make_shared<scenario::parser::Plan>(branch);
@@ -115,7 +119,8 @@ void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventI
         if (!line || (read.isOtherRun && !isByHand)) {
             continue;
         }
-        // The number of a message means nothing in another run, but its type and its ends do.
+        // Refer to a message by its type, sender and receiver, because its event number is
+        // meaningless in another run.
         if (auto* done = std::get_if<scenario::parser::Act>(&line->statement);
             done != nullptr && session::needsMessageName(*done)) {
             *done = session::withMessageName(
@@ -124,14 +129,16 @@ void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventI
         act.line = toText(line->statement);
         read.variation.acts.push_back(std::move(act));
     }
-    // A saved session ends with an event, and does not say how long nothing happened after it.
+    // A saved session ends with an event, and does not record the idle time after that event.
+    // Assume that the session lasted until just before the next event.
     const auto lastAt = last ? trace[last].at : Instant{};
     const auto next = branch.simulation->nextAt().value_or(lastAt + longestQuiet);
     read.variation.length = std::max(lastAt, next - Duration(1)) - read.lessonEndsAt;
     read.variation.events = last.value - end.value;
 }
 
-/// onlyActs: a choice has turned the waits between the acts into times.
+/// Returns true if the statements in `added` follow `lines`. If `onlyActs` is true, waits are
+/// ignored, because choosing a control's value replaces the waits between actions with timestamps.
 bool playsLines(std::vector<Statement> added, bool onlyActs, const std::vector<std::string>& lines)
 {
     const auto isLeftOut = [onlyActs](const Statement& each) { return onlyActs && !isAnAct(each); };
@@ -141,7 +148,9 @@ bool playsLines(std::vector<Statement> added, bool onlyActs, const std::vector<s
     return beginAlike(added, moves);
 }
 
-/// The student's copy of the lesson may have other solutions than the teacher's has by now.
+/// Returns the indexes of the tasks whose solution the statements in `added` follow. Checks the
+/// solutions in both the teacher's lesson and the student's copy, because the teacher may have
+/// changed them since.
 std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool onlyActs,
                                   const scenario::parser::Exercises& teachers,
                                   const scenario::parser::Exercises& copy)
@@ -163,7 +172,8 @@ std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool only
     return shown;
 }
 
-/// A lesson names a setting whose default has changed, and the sessions of earlier releases do not.
+/// Returns true if key=value was the protocol's default in an earlier release. A lesson spells out
+/// such a setting, but a session that was saved by that release does not.
 bool wasDefault(const std::string& protocolId, const std::string& key, const std::string& value)
 {
     const auto* protocol = node::findProtocol(protocolId);
@@ -180,7 +190,8 @@ bool wasDefault(const std::string& protocolId, const std::string& key, const std
 std::optional<std::vector<scenario::parser::Setting>>
 choicesIn(const scenario::parser::ClusterLine& cluster, const scenario::parser::Scenario& lesson)
 {
-    std::map<std::string, std::pair<std::string, std::string>> values; // the lesson's, and its own
+    // Maps each setting to its value in the lesson and its value in `cluster`.
+    std::map<std::string, std::pair<std::string, std::string>> values;
     for (const auto& setting : lesson.cluster.settings) {
         values[setting.key].first = setting.value;
     }
@@ -217,7 +228,8 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     const auto& plan = *branch.plan;
     const auto course = movesIn(lesson.lines);
     const auto own = movesIn(plan.lines);
-    // An act by hand has ended the lines. During the last wait, the lesson was over all the same.
+    // The branch has fewer lines if a manual action ended them early. The lesson still counts as
+    // finished if only its final waits are missing.
     const bool isCutShort = own.size() < course.size() && (own.empty() || beginAlike(own, course));
     if (isCutShort && branch.saved.parent != 0
         && !std::all_of(course.begin() + std::ssize(own), course.end(), [](const auto& each) {
@@ -231,7 +243,8 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     const auto byHand = std::ranges::find_if(
         plan.interventions, [](const auto& each) { return isAnAct(each.line.statement); });
     const bool hasActed = byHand != plan.interventions.end();
-    // The window writes a choice, and the acts before it, as lines with times.
+    // When the reader uses a control, the window saves that choice and the preceding actions as
+    // lines with timestamps.
     const bool isChoice = !rest.empty() && rest.back().line.when.has_value();
     StudentBranch read{branch.saved.name, {std::move(choices)}};
     read.isOtherRun = !count && !isCutShort && std::ranges::any_of(own, isAnAct);

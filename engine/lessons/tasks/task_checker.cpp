@@ -69,7 +69,8 @@ Result<std::vector<std::string>> allowedVerbs(const scenario::parser::ConditionS
     return verbs;
 }
 
-/// Whether the states can differ from those after the event before it, or the time does.
+/// Returns true if this event starts a new moment: it can change the nodes' states, or its time
+/// differs from the previous event's.
 bool beginsMoment(const trace::Trace& trace, EventId id)
 {
     using trace::Kind;
@@ -79,7 +80,7 @@ bool beginsMoment(const trace::Trace& trace, EventId id)
         || event.at != trace[EventId(id.value - 1)].at;
 }
 
-/// Whether it changes which nodes run, or the network.
+/// Returns true if this kind of event changes the network or the set of running nodes.
 bool changesSetup(trace::Kind kind)
 {
     using trace::Kind;
@@ -90,7 +91,8 @@ bool changesSetup(trace::Kind kind)
 
 } // namespace
 
-/// Goes through the run moment by moment. A moment is a step or an act, with its effects.
+/// Checks a task by reading the run one moment at a time. A moment is a step or an action, together
+/// with its effects.
 class TaskChecker::Impl
 {
 public:
@@ -192,7 +194,8 @@ private:
         }
     }
 
-    /// Judges the history for the conditions that ask for it. Returns whether any needs states.
+    /// Checks linearizability up to `last` if any condition needs the result. Returns true if any
+    /// condition needs node states.
     bool readAhead(EventId last)
     {
         bool asksStates = false;
@@ -212,7 +215,9 @@ private:
         return asksStates;
     }
 
-    /// The lesson's own last state solves nothing, but the state after another setting does.
+    /// Checks the first step against the state at the lesson's end. That state alone cannot
+    /// complete the step, unless the reader has changed a setting or the step must hold for some
+    /// time.
     void begin()
     {
         const analysis::query::RecordedCluster cluster(m_setup);
@@ -238,7 +243,8 @@ private:
                 checkStep(m_checkedUpTo == end, cluster);
             }
         }
-        // A step that has just begun may hold already, and an idle cluster has no further moment.
+        // Check each newly started step at once. Its conditions may already hold, and an idle
+        // cluster produces no further moment that would trigger a check.
         for (std::size_t step = 0;
              isOpen() && m_stepBegin == end && step < m_status.step && asksOnlyStates();) {
             step = m_status.step;
@@ -286,7 +292,8 @@ private:
         });
     }
 
-    /// A missing state is named before a missing event: the event only counts in that state.
+    /// Checks the conditions of the current step. If several are unmet, reports a state condition
+    /// before an event condition, because the event counts only in the required state.
     void checkStep(bool endsMoment, const analysis::query::ClusterView& cluster)
     {
         if (!endsMoment && asksOnlyStates()) {
@@ -308,7 +315,7 @@ private:
         }
     }
 
-    /// All conditions of the step hold at this event.
+    /// Records that all conditions of the current step hold at this event.
     void hold(EventId id)
     {
         const auto& step = m_steps[m_status.step];
@@ -320,7 +327,8 @@ private:
         passTime(timeOf(id));
     }
 
-    /// Nothing has changed since the newest judged event.
+    /// Completes the current step if its conditions have held long enough by `now`. Nothing may
+    /// have changed between the last checked event and `now`.
     void passTime(Instant now)
     {
         if (!isOpen() || !m_status.holdsSince || now - *m_status.holdsSince < m_status.holdsFor) {
@@ -354,7 +362,7 @@ private:
     trace::TracePtr m_trace;
     EventId m_after;
     EventId m_checkedUpTo;
-    EventId m_stepBegin; ///< where the step before the current one was reached
+    EventId m_stepBegin; ///< the event at which the previous step was completed
     bool m_changedSettings;
     bool m_hasBegun = false;
     std::vector<BoundTaskStep> m_steps;
@@ -362,7 +370,8 @@ private:
     std::vector<std::string> m_verbs;
     scenario::parser::ConditionSpec m_only;
     std::optional<session::AllowedChoices> m_allowed; ///< set for a puzzle
-    trace::ClusterState m_setup; ///< as of the newest change of a node's life or of the network
+    /// The state after the latest change of a node's life or the network.
+    trace::ClusterState m_setup;
     TaskStatus m_status;
 };
 

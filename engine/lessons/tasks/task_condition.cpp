@@ -142,7 +142,8 @@ bool TaskCondition::isConfirmation(const trace::Event& event,
         || event.detail != static_cast<std::uint8_t>(node::Answer::Done)) {
         return false;
     }
-    // Answers come in another order than their requests, and a filter only goes forward.
+    // Use a new filter for each reply. A filter can only move forward, and replies can arrive in a
+    // different order than their requests.
     analysis::query::EventFilter request(m_query.value(), m_trace);
     request.skipTo(EventId(event.cause.value - 1));
     return request.matchNext(&cluster);

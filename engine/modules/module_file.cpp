@@ -13,7 +13,7 @@ namespace lightcone::modules {
 
 namespace {
 
-/// The bytes of a file; none if it cannot be read.
+/// Maps a file into memory. The bytes are empty if the file cannot be read.
 class MappedFile
 {
 public:
@@ -45,7 +45,8 @@ private:
     std::string_view m_bytes;
 };
 
-/// A library whose end is missing would end the process that loads it.
+/// Returns true if the bytes are an ELF file that is not truncated. Loading a truncated library
+/// would crash the process.
 bool isWholeLibrary(std::string_view bytes)
 {
     ElfW(Ehdr) head{};
@@ -67,7 +68,7 @@ std::string takeField(std::string_view& mark)
 
 } // namespace
 
-// The mark is "lightcone protocol module;NAME;HEADERS;ABI".
+// Every module contains the marker string "lightcone protocol module;NAME;HEADERS;ABI".
 Result<std::string> readProtocolName(const std::filesystem::path& file)
 {
     constexpr std::size_t longestMark = 400;
@@ -78,7 +79,7 @@ Result<std::string> readProtocolName(const std::filesystem::path& file)
         return refuse(
             "the module cannot be read: expected a file built by lightcone_add_protocol()");
     }
-    // In two parts, so that the engine itself does not hold the mark's beginning.
+    // Build the prefix from two parts, so that the engine's own binary does not contain the marker.
     const auto beginning = std::string("lightcone protocol module") + ';';
     const void* found = isWholeLibrary(bytes)
         ? ::memmem(bytes.data(), bytes.size(), beginning.data(), beginning.size())
@@ -105,7 +106,8 @@ Result<std::string> readProtocolName(const std::filesystem::path& file)
 Result<const void*> callEntryPoint(const std::filesystem::path& file, const char* entry)
 {
     std::error_code ignored;
-    // A library finds those that it needs beside its real place.
+    // Resolve symbolic links first, because a library looks for its dependencies next to its real
+    // path.
     void* library = ::dlopen(std::filesystem::weakly_canonical(file, ignored).c_str(), RTLD_NOW);
     void* function = library != nullptr ? ::dlsym(library, entry) : nullptr;
     if (function == nullptr) {
@@ -127,7 +129,8 @@ Result<void> unpackFiles(std::span<const node::CarriedFile> files,
             || (std::filesystem::exists(path, error) && MappedFile(path).bytes() == file.content)) {
             continue;
         }
-        // Several of our programs may start at the same time.
+        // Write to a temporary file and rename it, because several Lightcone programs may start at
+        // the same time.
         const auto part = folder / ("." + std::to_string(::getpid()));
         if (!(std::ofstream(part, std::ios::binary) << file.content << std::flush)) {
             error = std::make_error_code(std::errc::io_error);

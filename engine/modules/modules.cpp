@@ -23,7 +23,8 @@ using Table = std::vector<const node::Protocol*>;
 constexpr std::string_view moduleFlag = "--protocol-module";
 constexpr std::string_view protocolPrefix = "protocol_";
 
-/// The folder `lightcone` in a base directory of the user; empty if the user has no home.
+/// Returns the folder `lightcone` in the directory that the environment variable names, or else in
+/// $HOME/`belowHome`. Returns an empty path if neither is set.
 fs::path baseFolder(const char* variable, const char* belowHome)
 {
     const char* base = std::getenv(variable);
@@ -43,7 +44,7 @@ fs::path shippedFolder()
     return fs::weakly_canonical(engine.dli_fname, ignored).parent_path() / "modules";
 }
 
-/// All that is known about modules. Its functions need the mutex.
+/// The state of all known modules. Callers of the member functions must hold `mutex`.
 struct ModuleRegistry
 {
     struct LoadedModule
@@ -55,14 +56,14 @@ struct ModuleRegistry
 
     std::mutex mutex;
     const fs::path folder = shippedFolder();
-    std::vector<std::string> shipped; ///< from list.txt; other files in the folder do not count
-    std::set<std::string, std::less<>> tried; ///< the modules' names, each at most once
-    std::map<std::string, LoadedModule, std::less<>> protocols; ///< by id
+    std::vector<std::string> shipped; ///< the modules in list.txt; other files are ignored
+    std::set<std::string, std::less<>> tried; ///< module names; each is loaded at most once
+    std::map<std::string, LoadedModule, std::less<>> protocols; ///< keyed by protocol id
     std::map<std::pair<std::string, std::string>, const void*> entries;
     std::vector<std::string> flags;
     std::vector<Error> refusals;
-    std::deque<Table> tables{1}; ///< older ones stay, because other threads may read them
-    std::atomic<const Table*> newest = nullptr; ///< none until the shipped protocols are loaded
+    std::deque<Table> tables{1}; ///< old tables are kept, because other threads may still read them
+    std::atomic<const Table*> newest = nullptr; ///< null until the shipped protocols are loaded
 
     ModuleRegistry()
     {
@@ -112,8 +113,10 @@ struct ModuleRegistry
                 file.string()};
     }
 
-    /// Two builds of one protocol must not be loaded together: they would share their statics.
-    /// flagged: for a file in the user's folder, the modules that flags have loaded.
+    /// Loads a user's module, and refuses a name that is already taken. Two builds of one protocol
+    /// must not be loaded together, because they would share their static variables. For a file
+    /// from the user's module folder, `flagged` lists the modules that command-line flags have
+    /// loaded, which take precedence. Otherwise `flagged` is nullptr.
     Result<void> addOwn(const fs::path& file, const std::set<std::string, std::less<>>* flagged)
     {
         const auto name = readProtocolName(file);
@@ -148,7 +151,8 @@ struct ModuleRegistry
     }
 };
 
-/// It is never destroyed: threads may use protocols while the program ends.
+/// Returns the registry. It is never destroyed, because other threads may still use protocols while
+/// the program exits.
 ModuleRegistry& registry()
 {
     static auto* const one = new ModuleRegistry;
@@ -248,7 +252,8 @@ fs::path lessonFolderOf(std::string_view protocol)
     }
     auto& lessons = found->second.lessons;
     if (!lessons) {
-        // Two builds of a protocol may be in use at the same time.
+        // Each module file gets its own cache folder, because two builds of a protocol may be in
+        // use at the same time.
         const auto build = std::to_string(fs::hash_value(found->second.file) % 1'000'000);
         const auto folder = cache / "lessons" / build / protocol;
         const auto done = unpackFiles(found->second.files, folder);

@@ -25,13 +25,13 @@ constexpr std::size_t repliesInRow = 8;
 /// An admitted request that has been completed.
 struct LatencySample
 {
-    std::int64_t number = 0; ///< counts the admitted requests of the class
-    /// The unanswered requests at its admission, including itself. Its reply removes from this
-    /// count the requests that the protocol has dropped.
+    std::int64_t number = 0; ///< the request's position in the admission order of its class
+    /// The number of pending requests when this request was admitted, including itself. At the
+    /// reply, the requests that the protocol has dropped are subtracted.
     std::int64_t backlog = 0;
     Instant admittedAt{};
     Duration latency{};
-    std::int64_t repliesBefore = 0; ///< the completed requests of the class at its admission
+    std::int64_t repliesBefore = 0; ///< the class's completed requests at the time of admission
 
     [[nodiscard]] Instant repliedAt() const { return admittedAt + latency; }
 };
@@ -44,9 +44,9 @@ constexpr bool isSlowerThan(const LatencySample& sample, const LatencySample& ea
 
 /// Measures how fast the latency grows, and what the growth depends on.
 ///
-/// The latency of a service can rise as steadily as that of a queue. But random arrivals test the
-/// two cases, and delay no request. A queue needs longer for an interval with more arrivals. A
-/// service without a queue needs the same time for any number of arrivals.
+/// A slowing service and a growing queue can raise the latency equally steadily. Random arrivals
+/// tell them apart without delaying any request: a queue takes longer for an interval with more
+/// arrivals, but a service without a queue takes the same time for any number of arrivals.
 class LatencyTrend
 {
 public:
@@ -61,7 +61,7 @@ public:
             return;
         }
         m_samples.push_back(sample);
-        // Far quicker replies describe the time before the growth.
+        // Drop old samples, and much faster samples, which date from before the growth began.
         while (std::ssize(m_samples) > 8 * perRoundTrip
                || (std::ssize(m_samples) > perRoundTrip + 1
                    && m_samples.front().latency < sample.latency / perRoundTrip)) {
@@ -69,12 +69,12 @@ public:
         }
     }
 
-    /// Returns how much longer each request takes than the request before it, in the flattest
-    /// quarter of the last round trip. So steps with a constant latency between them are no growth.
+    /// Returns the latency growth per request in the flattest quarter of the last round trip. So a
+    /// latency that jumps and then stays constant does not count as growing.
     [[nodiscard]] Duration steadyGrowth() const { return minGrowthIn(perRoundTrip, 4); }
 
-    /// Returns true if the last quarter of a round trip has far less than the earlier growth. The
-    /// replies of a batch leave at once, and show nothing.
+    /// Returns true if the growth in the last quarter of a round trip is far below `growth`.
+    /// Replies that left together in one batch prove nothing, so the result is then false.
     [[nodiscard]] bool hasSettledAfter(Duration growth) const
     {
         constexpr auto quarter = perRoundTrip / 4;
@@ -88,7 +88,7 @@ public:
 
     [[nodiscard]] Cause cause() const
     {
-        // Other work, such as retries, can take most of a queue's time.
+        // The threshold is low, because other work, such as retries, can fill most of a queue.
         if (compareQueueShare(1.0 / 8) > 0) {
             return Cause::Queue;
         }
@@ -148,7 +148,7 @@ private:
             sumOfSquares += term * term;
             variation += extraArrivals * extraArrivals;
         }
-        // Even arrivals differ from their average only by the rounding of a count.
+        // Evenly spaced arrivals differ from their average only by rounding, and prove nothing.
         const bool areArrivalsEven = variation < static_cast<double>(m_samples.size()) / 4;
         constexpr double standardErrors = 2.5;
         const bool isNoise = sum * sum <= standardErrors * standardErrors * sumOfSquares;
@@ -190,7 +190,7 @@ public:
     /// counts the requests after the newest answered one, including a new request.
     [[nodiscard]] bool seesQueue(Instant now, std::int64_t queued, Duration timeLimit) const
     {
-        // A burst arrives at over twice the highest rate of replies.
+        // Arrivals count as a burst if they come at more than twice the highest reply rate.
         const auto isSlowing = [&](const auto& start) {
             return isSlowerThan(m_newest, start)
                 && std::ranges::min(m_minReplyGaps) / 2 > (now - m_newest.admittedAt) / queued;
@@ -208,7 +208,7 @@ public:
             && isBurstTooLarge(queued, timeLimit, [](const auto&) { return true; });
     }
 
-    /// Takes the newest latency for the latency of the service itself.
+    /// Accepts the newest latency as the service's own latency, without any queueing.
     void acceptLatency()
     {
         m_baseline = m_newest.latency;
@@ -222,7 +222,7 @@ public:
     [[nodiscard]] Duration baseline() const { return m_baseline; }
 
 private:
-    /// An idle link passes its first bytes at once, so only several replies show a rate.
+    /// Measures the reply rate over several replies, as an idle link sends its first bytes at once.
     void trackReplyRate(Duration timeLimit)
     {
         if (m_newest.repliedAt() >= m_periodEnd) {
@@ -248,7 +248,7 @@ private:
         constexpr std::int64_t roundTrips = 3;
         const auto growth = m_trend.steadyGrowth();
         const auto average = m_trend.longTermGrowth();
-        const auto max = (timeLimit - m_newest.latency) / queued; // the growth that is just in time
+        const auto max = (timeLimit - m_newest.latency) / queued; // max growth within the deadline
         if (growth > Duration::zero() && growth / 2 > max) {
             return m_trend.cause() != LatencyTrend::Cause::Service;
         }
@@ -256,15 +256,15 @@ private:
             && m_trend.cause() == LatencyTrend::Cause::Queue;
     }
 
-    /// A node that has stopped replying has an outage, and no overload.
+    /// Returns true if replies still arrive. If they stop, the node has an outage, not an overload.
     [[nodiscard]] bool isReplying(Instant now) const
     {
         return m_newest.number != 0 && now - m_newest.repliedAt() <= 2 * m_newest.latency;
     }
 
-    /// A burst can fill a queue before its growth is certain. Returns true if timely replies come
-    /// from a growing backlog, and even the highest recent rate of replies is too low for the rest.
-    /// A service that has only become slower has kept up with the arrivals before.
+    /// Detects a burst, which can fill a queue before the latency grows clearly. Returns true if
+    /// replies are timely, the backlog has doubled, and the best recent reply rate cannot clear the
+    /// queue in time. A service that merely slowed down would have kept up with earlier arrivals.
     template <class Condition>
     [[nodiscard]] bool isBurstTooLarge(std::int64_t queued, Duration timeLimit,
                                        Condition holdsSince) const
@@ -298,9 +298,9 @@ private:
     LatencySample m_newest;
     LatencyTrend m_trend;
     Duration m_baseline = Duration::max(); ///< the lowest latency since acceptLatency()
-    std::array<LatencySample, 2> m_roundStarts{}; ///< of this round trip and the one before
-    std::optional<LatencySample> m_firstLate; ///< of the consecutive replies after their deadlines
-    /// The shortest time between replies in this period and the one before. A period is a deadline.
+    std::array<LatencySample, 2> m_roundStarts{}; ///< the first samples of the last two round trips
+    std::optional<LatencySample> m_firstLate; ///< the first of the consecutive late replies
+    /// The min time between replies in this period and the previous one. A period is one timeLimit.
     std::array<Duration, 2> m_minReplyGaps{Duration::max(), Duration::max()};
     Instant m_periodEnd{};
 };
@@ -310,7 +310,7 @@ private:
 class BacklogLimit
 {
 public:
-    /// The limit begins after the request `last`, and halves that request's backlog for a trial.
+    /// Starts a trial: requests after `last` are limited to half of the backlog that `last` had.
     BacklogLimit(const QueueDetector& detector, const LatencySample& last, Instant expiresAt)
         : m_evidence(detector.newest())
         , m_growth(detector.trend().longTermGrowth())
@@ -354,7 +354,7 @@ public:
             m_drainedAt = sample.repliedAt();
         } else if (sample.admittedAt >= m_drainedAt
                    && (sample.latency <= timeLimit || sample.backlog == 1)) {
-            ++m_unimproved; // While requests miss their deadlines, a lower limit costs nothing.
+            ++m_unimproved; // Late replies do not count: a lower limit costs nothing for them.
         }
         // The retries of earlier requests can slow down a proven queue for a whole trial.
         if (m_trialLimit && isUseless() && std::exchange(m_isProven, false)) {
@@ -363,7 +363,7 @@ public:
         }
     }
 
-    /// Returns true if requests took as long in half of the backlog, also in the second round trip.
+    /// Returns true if halving the backlog has not reduced the latency within two round trips.
     [[nodiscard]] bool isUseless() const { return m_unimproved > repliesInRow; }
 
     /// Returns true if the requests from before the limit are in time, and their latency has fallen
@@ -376,7 +376,7 @@ public:
             && (isSlowerThan(m_evidence, sample) || hasSettled);
     }
 
-    /// Returns the silence after which one request passes. That adds little to a working queue.
+    /// Returns the idle time before a probe is admitted. Such rare probes add little to a queue.
     [[nodiscard]] Duration probeInterval() const
     {
         return std::ranges::max(m_serviceTimes) * std::ssize(m_serviceTimes);
@@ -392,7 +392,7 @@ private:
     std::array<Duration, repliesInRow> m_serviceTimes{};
     std::size_t m_samples = 0;
     LatencySample m_evidence; ///< the reply that started the limit
-    Duration m_growth; ///< of the latency, when the limit started
+    Duration m_growth; ///< the latency growth when the limit started
     bool m_isProven; ///< the arrivals have shown a queue, and no trial has contradicted that
     LatencySample m_reference; ///< the longest backlog and latency since the limit last helped
     std::optional<std::int64_t> m_trialLimit; ///< set until the limit has helped once
@@ -414,18 +414,18 @@ public:
         if (!isLimited(now)) {
             return !m_detector.pausesBurst(now, queued() + 1, arrival.timeLimit);
         }
-        // The protocol may have dropped the backlog. The reply to a probe shows that.
+        // After an idle time, admit a probe to learn whether the protocol has dropped the backlog.
         if (now - std::max(m_admittedAt, m_repliedAt)
             > std::min(arrival.timeout, m_limit->probeInterval())) {
             return true;
         }
-        // The queue may take half of the time that the service leaves, but not all of the time.
+        // Queueing may use half of the time left after the baseline latency, but keep a margin.
         const auto left = arrival.timeLeft;
         const auto target = std::min((m_detector.baseline() + left) / 2, left - left / 8);
         return m_limit->hasRoomFor(backlog() + 1, target);
     }
 
-    /// Returns the sample that the reply will complete.
+    /// Admits a request, and returns its sample. The reply later fills in the latency.
     LatencySample admit(Instant now, const Arrival& arrival)
     {
         considerLimit(now, arrival);
@@ -506,7 +506,7 @@ private:
         return sample.number <= m_detector.newest().number;
     }
 
-    /// A request that has expired still delays later requests, until one of them is answered.
+    /// Counts the requests after the newest answered one. Expired requests still delay new ones.
     [[nodiscard]] std::int64_t queued() const { return m_lastNumber - m_detector.newest().number; }
     [[nodiscard]] std::int64_t backlog() const { return std::max(m_pending, queued()); }
 
@@ -515,7 +515,7 @@ private:
     std::int64_t m_lastNumber = 0;
     std::int64_t m_pending = 0;
     std::int64_t m_replies = 0;
-    Instant m_admittedAt{}; ///< of the newest request
+    Instant m_admittedAt{}; ///< when the newest request was admitted
     Instant m_repliedAt{};
 };
 
@@ -554,8 +554,8 @@ struct AdmissionControl::State
         bool isPending = true; ///< false if only a late reply is awaited
     };
 
-    /// A protocol may drop a request without a reply. The result is the same in any order of the
-    /// hash table.
+    /// Removes expired requests, because a protocol may drop a request without a reply. The result
+    /// does not depend on the hash table's iteration order.
     void forgetExpired(Instant now)
     {
         boost::unordered::erase_if(admitted, [&](auto& each) {
@@ -569,7 +569,7 @@ struct AdmissionControl::State
             }
             return !requestClass.needsLateReply(request.sample);
         });
-        constexpr std::size_t maxClasses = 1024; // Clients can send any name.
+        constexpr std::size_t maxClasses = 1024; // Clients can create any number of classes.
         if (classes.size() > maxClasses) {
             std::map<RequestClassKey, RequestClass> used;
             for (const auto& [key, request] : admitted) {

@@ -72,7 +72,8 @@ public:
 
     [[nodiscard]] bool isSlow(Instant now, Duration timeout) const
     {
-        // The protocol may have dropped the rest of the backlog. The reply to a probe shows that.
+        // After an idle time, admit a probe. Its reply shows whether the protocol has dropped the
+        // rest of the backlog.
         const bool needsProbe = now - std::max(m_admittedAt, m_answeredAt) > timeout;
         if (needsProbe || m_entries.empty()
             || (m_samples < m_serviceTimes.size() && !m_worksOnExpired)) {
@@ -95,7 +96,8 @@ private:
         Deadline deadline;
         std::int64_t position; ///< the size of the backlog at admission, including this request
 
-        /// Half of the latency that fits(), so that a backlog at its limit always counts as slow.
+        /// Returns the latency above which a reply counts as slow. It is half of the latency that
+        /// fits() accepts, so that a backlog at its limit always counts as slow.
         [[nodiscard]] Duration slowLatency() const { return deadline.timeLeft(admittedAt) / 4; }
     };
 
@@ -148,8 +150,9 @@ private:
 
     [[nodiscard]] bool isAnswering(Instant now) const { return now - m_answeredAt <= m_latency; }
 
-    /// A protocol may drop a request without a reply. But an expired request that is still queued
-    /// delays new requests, so it counts until a later request is answered or the replies stop.
+    /// Removes expired requests, because a protocol may drop a request without a reply. An expired
+    /// request that is still queued delays new requests, so it is kept until a later request is
+    /// answered or the replies stop.
     void forgetAbandoned(Instant now)
     {
         while (!m_entries.empty()) {
@@ -170,11 +173,11 @@ private:
     }
 
     boost::unordered_flat_map<std::uint64_t, Entry> m_entries; ///< used only for look-ups
-    /// In the order of admission. Answered requests may remain, but not at the front.
+    /// The requests in admission order. Answered requests may remain, but never at the front.
     std::deque<OrderedKey> m_order;
     ForgottenRequests m_forgotten;
-    Instant m_newestForgottenAt{}; ///< when the newest of those requests was admitted
-    Instant m_admittedAt{}; ///< of the newest request
+    Instant m_newestForgottenAt{}; ///< when the newest forgotten request was admitted
+    Instant m_admittedAt{}; ///< when the newest request was admitted
     bool m_worksOnExpired = false; ///< true if the newest reply was for a forgotten request
     std::uint64_t m_lastNumber = 0;
     std::uint64_t m_newestAnswered = 0;
@@ -182,9 +185,9 @@ private:
     /// late replies change nothing.
     std::array<Duration, 8> m_serviceTimes{};
     std::uint64_t m_samples = 0;
-    Duration m_latency{}; ///< of the newest reply
+    Duration m_latency{}; ///< the latency of the newest reply
     Instant m_answeredAt{};
-    std::optional<Instant> m_slowSince; ///< the first of the consecutive slow replies
+    std::optional<Instant> m_slowSince; ///< when the current series of slow replies began
     bool m_hasLastingQueue = false;
     Instant m_limitedUntil{};
     /// True if a request was slow without a backlog, and all replies since were slow but in time.
@@ -194,7 +197,7 @@ private:
 
 struct Backlog::State
 {
-    std::map<std::uint16_t, RequestQueue> queues; ///< by kind
+    std::map<std::uint16_t, RequestQueue> queues; ///< keyed by Request::kind
 };
 
 Backlog::Backlog() = default;

@@ -16,7 +16,8 @@ bool has(const std::vector<NodeId>& nodes, NodeId node)
     return std::ranges::find(nodes, node) != nodes.end();
 }
 
-/// Keeps the list sorted, so that the order of the attempts is no part of a fingerprint.
+/// Inserts the node in sorted order, so that the order of the attempts does not affect the state's
+/// fingerprint.
 void addSorted(std::vector<NodeId>& nodes, NodeId node)
 {
     nodes.insert(std::ranges::lower_bound(nodes, node), node);
@@ -29,15 +30,17 @@ void addOnce(std::vector<NodeId>& nodes, NodeId node)
     }
 }
 
-/// Whether the order of the servers has chosen one of them three times. Twice is usual: a node
-/// names a leader that has just failed, or sends the client to its home node first.
+/// Returns true if the rotation through the servers has chosen some server three times. Twice is
+/// normal: for example, a node redirects to a leader that has just failed, or sends the client to
+/// its home node first.
 bool goInCircles(const std::vector<NodeId>& turns)
 {
     return std::ranges::any_of(turns,
                                [&](NodeId node) { return std::ranges::count(turns, node) > 2; });
 }
 
-/// The first server from `first` on, in their order, that was not asked; none if all were.
+/// Returns the first server that is not in `asked`, starting at `first` and wrapping around.
+/// Returns an empty id if all servers were asked.
 NodeId firstNotAsked(const std::vector<NodeId>& servers, NodeId first,
                      const std::vector<NodeId>& asked)
 {
@@ -79,7 +82,7 @@ void Client::onReply(Instant now, NodeId from, RequestId request, Answer answer,
                      const PayloadPtr& body, Effects& effects)
 {
     if (current() != request) {
-        return; // a late answer to an operation that has ended
+        return; // Ignore a late reply to an operation that has already ended.
     }
     switch (answer) {
     case Answer::Done:
@@ -113,8 +116,8 @@ void Client::onReply(Instant now, NodeId from, RequestId request, Answer answer,
 void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effects& effects)
 {
     if (m_current->wait != Wait::Answer || from != m_current->asked) {
-        // Ignore duplicates and answers to earlier attempts. If each began a new attempt, the
-        // client would flood two nodes that redirect it to each other.
+        // Ignore duplicate replies and replies to earlier attempts. If each such reply started a
+        // new attempt, the client would flood two nodes that redirect to each other.
         return;
     }
     if (m_current->operation.only) {
@@ -123,7 +126,7 @@ void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effect
     }
     const auto* hint = payloadIf<Redirect>(body.get());
     auto to = hint != nullptr ? hint->to : NodeId{};
-    // Ends a redirect loop.
+    // More redirects than there are servers indicate a redirect loop.
     const bool circling = ++m_current->redirects > m_servers.size();
     if (to == from || !isServer(to) || circling) {
         addOnce(m_round.asked, from);
@@ -135,7 +138,8 @@ void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effect
         addOnce(m_round.asked, from);
     }
     if (goInCircles(m_round.turns) && has(m_round.asked, to)) {
-        // Otherwise each node that names the same silent one would cost a time-out.
+        // Ignore a redirect to a node that has already failed. Otherwise each redirect to the same
+        // unresponsive node would cost another timeout.
         if (const auto other = firstNotAsked(m_servers, from, m_round.asked)) {
             to = other;
         } else {
@@ -160,7 +164,9 @@ void Client::moveOnFrom(NodeId failed)
         }
     }
     if (m_servers.size() == 1) {
-        m_round = {}; // It would only keep apart the states of a search.
+        // With one server the round is useless, and would only make equal states of a search look
+        // different.
+        m_round = {};
     }
 }
 
@@ -170,12 +176,14 @@ void Client::renew(Instant now, NodeId from, Effects& effects)
     effects.emplace_back(Renewed{idOf(current.operation), from, m_knownAs});
     const NodeId next(m_knownAs.value + idStride);
     m_knownAs = m_newId ? m_newId() : isClient(next) ? next : m_self;
-    // The copy that was answered did nothing. Any other one may have been executed before the
-    // session was dropped, even if it was redirected: a deposed leader redirects what is in its
-    // log.
+    // The attempt that reported the lost session was not executed. Any other attempt may have been
+    // executed before the session was dropped, even a redirected attempt: a deposed leader
+    // redirects requests that are already in its log. So only a read or a single attempt is safe to
+    // retry.
     const auto* card = cardOfRequest(m_protocol->card(), *current.operation.body);
     const bool isSafe = current.copies <= 1 || (card != nullptr && card->readOnly);
-    constexpr std::uint32_t maxRenewals = 3; // a new id fails only if it was used before
+    // A new id fails only if it was used before, so a few renewals are enough.
+    constexpr std::uint32_t maxRenewals = 3;
     if (!isSafe || ++current.renewals > maxRenewals) {
         finish(now, Answer::Unknown, from, {}, effects);
         return;
@@ -211,8 +219,9 @@ void Client::giveUpOnAnswer(Instant now, Effects& effects)
     const auto& current = *m_current;
     effects.emplace_back(TimedOut{idOf(current.operation), current.asked, now - current.askedAt});
     if (!current.operation.only) {
-        // A node that had only the rest of an operation's time is asked again. Otherwise the end of
-        // each operation could fall on the only node that serves.
+        // If the operation's deadline cut this attempt short, the node does not count as failed and
+        // is asked again. Otherwise the only working node could get just the last moments of every
+        // operation.
         const bool wasCutShort =
             now >= deadline() && current.tries > 1 && now - current.askedAt < m_settings.timeout;
         if (!wasCutShort) {
@@ -276,7 +285,8 @@ void Client::addTo(Hasher& hasher) const
     }
     std::ranges::for_each(m_queue, add);
     if (m_current) {
-        // The copies matter only once a session is lost, and would keep apart states of all runs.
+        // `copies` is left out of the fingerprint. It matters only after a session is lost, but
+        // would make otherwise equal states differ in all runs.
         const auto& [operation, asked, wait, begun, askedAt, tries, redirects, pause, copies,
                      renewals] = *m_current;
         add(operation);

@@ -24,7 +24,8 @@ void require(bool holds, const std::string& what)
     }
 }
 
-/// The id is a word of scenarios, and the name of a folder.
+/// Returns true if the id has only letters, digits, '_' and '-'. The id must be usable as a word in
+/// a scenario and as a folder name.
 bool isProtocolId(std::string_view id)
 {
     return !id.empty() && std::ranges::all_of(id, [](char c) {

@@ -38,8 +38,8 @@ bool hasEnd(const RangeEnd& end)
     return !std::holds_alternative<std::monostate>(end);
 }
 
-/// Converts the end of a range to the parameter's shape. The result does not exist() if their types
-/// do not match.
+/// Converts a bound of a range to the parameter's shape. Returns an empty Value if the types do not
+/// match.
 describe::Value valueOf(const RangeEnd& end, const describe::ShapePtr& shape,
                         const describe::Value& parameters)
 {
@@ -82,7 +82,7 @@ bool isLessOrEqual(const describe::Value& low, const describe::Value& high)
     }
 }
 
-/// "from 1 to 99", where `textOf` writes the ends.
+/// Formats a range as "from 1 to 99", "at least 1" or "at most 99". `textOf` formats each bound.
 template <class TextOf>
 std::string phraseOf(const Range& range, TextOf textOf)
 {
@@ -166,7 +166,7 @@ Result<describe::Value> parseParameter(const Card& card, std::string_view name,
                     + ": expected one of " + all);
     }
     const auto& shape = parameter->byDefault.shape();
-    // A text is taken as it is; its quotes were removed before.
+    // A string parameter is taken verbatim, because its quotes have already been removed.
     if (shape->kind == describe::ShapeKind::Text) {
         return describe::Value::text(shape, text);
     }

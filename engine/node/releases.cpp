@@ -16,7 +16,7 @@ constexpr std::string_view allReleases[] = {"0.2", "0.3", "0.4", "0.5", "0.6", "
 struct FirstBehaviour
 {
     std::string_view protocol;
-    std::uint32_t behaviour; ///< in release 0.2
+    std::uint32_t behaviour; ///< the protocol's Card::behaviour in release 0.2
 };
 constexpr FirstBehaviour firstBehaviours[] = {
     {"load_balancer", 1}, {"partitioning", 4}, {"paxos", 7},           {"raft", 6},
@@ -24,9 +24,10 @@ constexpr FirstBehaviour firstBehaviours[] = {
 
 using Undo = StepChange::Undo;
 
-/// To mend a step, add a row with Undo::Code after the protocol's last one, and keep the old step
-/// where hasChange() is false. Each row raises Card::behaviour, unless it is `keepsBehaviour`.
-/// "shedsOnEvidence" changes which requests reach a protocol, and none of its steps.
+/// To fix a protocol's step, add a row with Undo::Code after that protocol's last row, and keep the
+/// old code for the case that hasChange() is false. Each row increments Card::behaviour, unless the
+/// row sets `keepsBehaviour`. "shedsOnEvidence" sets it, because that change affects only which
+/// requests reach a protocol, and none of the protocol's steps.
 constexpr StepChange allStepChanges[] = {
     {"load_balancer", "0.3", Undo::Settings, "keepsTurns=false forgiveEvery=0s"},
     {"load_balancer", "0.4", Undo::Settings, "passOnAfter=0"},
@@ -41,7 +42,7 @@ constexpr StepChange allStepChanges[] = {
     {"partitioning", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"partitioning", "0.8", Undo::Code, "shedsOnEvidence", "", true},
     {"partitioning", "0.8", Undo::Code, "refillsAverages"},
-    // Its release raises the behaviour only once.
+    // This row sets `keepsBehaviour`, because release 0.8 increments the behaviour only once.
     {"partitioning", "0.8", Undo::Code, "storesRefusedOrders", "", true},
 
     {"paxos", "0.3", Undo::Impossible, "", "reads=lease"},
@@ -55,7 +56,7 @@ constexpr StepChange allStepChanges[] = {
     {"raft", "0.3", Undo::Code, "leaseGuardsOwnTerm", "readMode=lease"},
     {"raft", "0.3", Undo::Settings, "catchUpWindow=0"},
     {"raft", "0.5", Undo::Settings, "checksNewMajority=false"},
-    // Its release raised the behaviour only once.
+    // This row sets `keepsBehaviour`, because release 0.5 incremented the behaviour only once.
     {"raft", "0.5", Undo::NewInput, "forgetsLostVotes", "", true},
     {"raft", "0.6", Undo::Code, "recoversFromOverload"},
     {"raft", "0.7", Undo::Code, "toleratesSlowNodes"},
@@ -89,7 +90,8 @@ constexpr StepChange allStepChanges[] = {
     {"two_phase_commit", "0.8", Undo::Code, "drainsDecisions"},
 };
 
-/// An empty or unknown release comes after all others.
+/// Returns true if `release` is older than `other`. An empty or unknown release counts as the
+/// newest.
 bool isBefore(std::string_view release, std::string_view other)
 {
     return std::ranges::find(allReleases, release) < std::ranges::find(allReleases, other);

@@ -11,7 +11,7 @@ using describe::Facet;
 using describe::ShapeKind;
 using describe::Value;
 
-/// Fills in one request.
+/// Generates the keys and contents of one request from a sample request.
 class Workload::Filling
 {
 public:
@@ -66,7 +66,7 @@ private:
         return Value::list(value.shape(), std::move(children));
     }
 
-    /// In a map with keys the mapped values are contents.
+    /// Fills in a map. If the field has the Key facet, the map's values are filled in as contents.
     Value map(const Value& value, Facet facet)
     {
         auto children = value.children();
@@ -80,8 +80,8 @@ private:
         return Value::list(value.shape(), std::move(children));
     }
 
-    /// An optional content is the expected value of a comparison: a recent content, which is
-    /// sometimes right.
+    /// Fills in an optional. An optional content is the expected value of a compare-and-swap. It
+    /// gets a recently generated content, so that the comparison sometimes succeeds.
     Value optional(const Value& value, Facet facet)
     {
         const auto& held = value.children().front();
@@ -106,7 +106,8 @@ private:
 
     [[nodiscard]] Value content(const Value& value, std::uint64_t number) const
     {
-        // The length npos keeps the sample's contents, as zero keys keep its keys.
+        // A length of npos keeps the sample's contents, just as a key count of 0 keeps the sample's
+        // keys.
         const auto length = m_workload.m_plan.length;
         if (!isFillable(value) || length == std::string::npos) {
             return value;
@@ -134,8 +135,8 @@ private:
             : Value::integer(value.shape(), static_cast<std::int64_t>(number));
     }
 
-    /// Keys are numbered from 1. It avoids keys that this request already has, as long as there are
-    /// others.
+    /// Draws a key number, starting from 1. Avoids the keys that this request already uses, as long
+    /// as unused keys remain.
     std::uint64_t newKey()
     {
         const auto keys = m_workload.m_plan.keys;
@@ -150,7 +151,7 @@ private:
     }
 
     const Workload& m_workload;
-    std::uint64_t m_number; ///< the number of its contents
+    std::uint64_t m_number; ///< the number from which this request's contents are generated
     Dice& m_dice;
     std::vector<std::uint64_t> m_used;
 };
@@ -219,7 +220,7 @@ Result<PayloadPtr> Workload::fill(const RequestShare& share, std::uint64_t numbe
                                Filling(*this, number, dice).filled(share.sample, Facet::None));
 }
 
-/// Keys are numbered from 1.
+/// Draws a key number from the configured distribution. Keys are numbered from 1.
 std::uint64_t Workload::keyOf(Dice& dice) const
 {
     switch (m_plan.choice.kind) {

@@ -11,14 +11,15 @@
 namespace lightcone::sim {
 namespace {
 
-/// False for the actions that neither start nor end a lasting fault. Searches perform millions of
-/// those.
+/// False for action types that neither start nor end a lasting fault. They bypass the ledger,
+/// because searches perform millions of such actions.
 template <class T>
 constexpr bool concernsLedger = !(
     std::is_same_v<T, Request> || std::is_same_v<T, Load> || std::is_same_v<T, StopLoad> || std::is_same_v<T, Annotation>
     || requires(T action) { action.message; } || requires(T action) { action.when; });
 
-/// Joins the two directions of a link into one action if they have the same value.
+/// Returns one action per link. The two directions of a link share one action if they have the same
+/// value.
 template <class Value, class MakeAction>
 std::vector<Action> actionsForLinks(const std::map<std::pair<NodeId, NodeId>, Value>& links,
                                     MakeAction makeAction)
@@ -27,7 +28,7 @@ std::vector<Action> actionsForLinks(const std::map<std::pair<NodeId, NodeId>, Va
     for (const auto& [link, value] : links) {
         const auto back = links.find({link.second, link.first});
         const bool isMutual = back != links.end() && back->second == value;
-        if (!isMutual || link.first <= link.second) { // the whole network has two equal ends
+        if (!isMutual || link.first <= link.second) { // Equal ends stand for the whole network.
             actions.push_back(
                 makeAction(link.first, link.second,
                            isMutual ? trace::Direction::Both : trace::Direction::OneWay, value));
@@ -109,7 +110,8 @@ const ActiveFaults::Entry* ActiveFaults::newestOtherHolder(const Resource& resou
     return found != active.rend() ? found->get() : nullptr;
 }
 
-/// Returns nullopt if newer faults hide all settings of the ended fault.
+/// Returns the link settings that remain when the fault `ended` is removed. Returns nullopt if
+/// nothing changes, because newer faults override all settings of the ended fault.
 std::optional<LinkChange> ActiveFaults::remainingChange(const Resource& resource,
                                                         const Entry& ended) const
 {
@@ -127,7 +129,8 @@ std::optional<LinkChange> ActiveFaults::remainingChange(const Resource& resource
     return others;
 }
 
-/// Each link changes once, because a reset in between would drain the queue of a slow link.
+/// Returns the actions that remove the link settings of the fault `ended`. Each link gets a single
+/// action, because resetting a slow link before reconfiguring it would drain its queue.
 std::vector<Action> ActiveFaults::linkSettingsWithout(const Entry& ended) const
 {
     std::map<std::pair<NodeId, NodeId>, LinkChange> links;
@@ -163,8 +166,8 @@ std::vector<Action> ActiveFaults::healsOf(const Entry& ended) const
                            });
 }
 
-/// Applies the other faults again at their times, so that the clock keeps what their drift has
-/// added.
+/// Returns the clock setting without the fault `ended`. Replays the node's other clock faults at
+/// their original times, so that the clock keeps the offset that their drift has accumulated.
 SetClock ActiveFaults::clockWithout(const Entry& ended, Instant now) const
 {
     const auto node = ended.held.front().node;
@@ -219,7 +222,8 @@ std::vector<Action> ActiveFaults::partsOf(const EndFault& end, Instant now) cons
         }
         return parts;
     default:
-        // A node's disk, CPU or other condition is that of its newest fault.
+        // The newest fault determines a node's disk, CPU or other condition. So if the ended fault
+        // was the newest, apply the previous fault again.
         if (const auto* other = newestOtherHolder(ended.held.front(), ended);
             other != nullptr && other->start < ended.start) {
             parts.push_back(injectionOf(*other).action);

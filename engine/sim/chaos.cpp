@@ -8,7 +8,7 @@ namespace lightcone::sim {
 
 namespace {
 
-/// The members to which this action can be applied.
+/// Returns the members to which an action of type Act can be applied now.
 template <class Act>
 std::vector<NodeId> those(const Simulation& world)
 {
@@ -138,8 +138,8 @@ void FaultGenerator::addNetworkFaults(std::vector<WeightedAction>& choices)
     choices.push_back({2, ResetNetwork{}});
 }
 
-// An ordered link hides bugs in how a protocol handles stale messages. So a few messages of one
-// type are delayed while all later messages overtake them.
+// Adds a fault that delays a few messages of one type, so that later messages overtake them. Links
+// that always deliver in order would hide bugs in the handling of stale messages.
 void FaultGenerator::addDelayFaults(const Simulation& world, std::vector<WeightedAction>& choices)
 {
     if (!m_settings.delays) {
@@ -171,7 +171,8 @@ void FaultGenerator::addMachineFaults(const Simulation& world, std::vector<Weigh
     if (m_settings.clocks) {
         const auto rate = 1 + (2 * m_dice.unit() - 1) * m_settings.mostDrift;
         const auto skew = m_dice.between(-m_settings.mostSkew, m_settings.mostSkew);
-        // If skew is disabled, clocks are never set, so they keep the offset from their drift.
+        // If skew is disabled, the offset is not set, so a clock keeps the offset that its drift
+        // has caused.
         const bool sets = m_settings.mostSkew > Duration::zero();
         choices.push_back({1, SetClock{node, sets ? std::optional(skew) : std::nullopt, rate}});
     }

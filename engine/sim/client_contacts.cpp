@@ -11,7 +11,8 @@ std::vector<NodeId> firstContacts(std::span<const node::Member> members, const S
         if (member.role.empty() || first->role.empty()) {
             return settings.spreadClients;
         }
-        // Where steps take time, the first of several routers would limit the whole cluster.
+        // If steps take CPU time, use all members with this role. Otherwise the first of several
+        // routers would be the bottleneck of the whole cluster.
         return member.role == first->role
             && (settings.spreadClients || settings.cpuTime > Duration::zero());
     };

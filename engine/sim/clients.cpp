@@ -15,7 +15,8 @@ using trace::Kind;
 
 namespace {
 
-/// The number is higher than all earlier ones.
+/// Adds `number` to a list of inclusive ranges. `number` must be greater than all numbers in the
+/// list.
 void addToSeries(auto& series, std::uint32_t number)
 {
     if (!series.empty() && series.back().second + 1 == number) {
@@ -152,8 +153,8 @@ void Clients::reseed(std::uint64_t seed)
     }
 }
 
-/// Executes the client's effects, begins its next operation if a load has one, and sets its alarm.
-/// An operation that an open loop has queued comes before the client's closed loop.
+/// Executes the client's effects, starts its next operation if a load has one, and sets its alarm.
+/// An operation that an open-loop load has queued takes priority over the client's closed loop.
 void Clients::advance(const ClientPort& port, Slot slot)
 {
     auto& state = mutableAt(slot);

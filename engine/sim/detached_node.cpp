@@ -84,7 +84,7 @@ std::uint64_t DetachedNode::fingerprint() const
 DetachedNodeRunner::DetachedNodeRunner(const Simulation& world)
     : m_simulation(world)
 {
-    // The caller decides the fate of messages.
+    // Use a network without faults, because the caller decides which messages are delivered.
     m_simulation.m_network = faults::network::Network(world.membersAndClients(), {}, Dice());
     m_simulation.m_processors.clear();
 }

@@ -12,7 +12,7 @@ namespace lightcone::sim {
 
 namespace {
 
-/// As between real nodes.
+/// The interval between reports of record counts. Real nodes use the same interval.
 constexpr Duration betweenReports = std::chrono::milliseconds(250);
 
 bool comparesCounts(const MemberView& view)
@@ -121,7 +121,8 @@ void DiskBackups::replace(const RecoveryPort& port, Slot slot, EventId act)
     boot(port, slot, static_cast<std::int64_t>(++m_lastNumber));
 }
 
-/// Messages of the old disk are lost, as on closed connections. They would pass for the new one's.
+/// Records that the member gets the disk `next`. Drops the member's messages in flight, as a closed
+/// connection would. Otherwise peers would attribute those messages to the new disk.
 void DiskBackups::swapDisk(const RecoveryPort& port, Slot slot, EventId act, EventId saved,
                            CopyOnWrite<node::Disk> next)
 {
@@ -168,7 +169,9 @@ bool DiskBackups::admitMessage(const RecoveryPort& port, const Packet& packet)
     updateRecordCount(port, packet.from, packet.to);
     if (std::ranges::none_of(m_swaps,
                              [](const DiskSwap& each) { return each.saved != EventId{}; })) {
-        return true; // The contradiction would be the protocol's own, which people want to watch.
+        // No backup was restored, so a contradiction would be the protocol's own bug. Deliver the
+        // message, because users want to watch such bugs.
+        return true;
     }
     const auto index =
         node::rescueOf(port.protocol()).contradicted(port.nodeOf(packet.to), *packet.payload);
@@ -214,7 +217,8 @@ void DiskBackups::exchangeUpdates(const RecoveryPort& port, bool afterAct)
     }
 }
 
-/// The receiver tells the others what it has last heard of the sender.
+/// Closes the connection from `from` to `to`. The receiver then tells its other peers what it last
+/// heard from the sender.
 void DiskBackups::disconnect(Slot from, Slot to)
 {
     if (std::exchange(m_members[to].links[from].checkedVersion, 0) != 0) {
@@ -223,7 +227,8 @@ void DiskBackups::disconnect(Slot from, Slot to)
     }
 }
 
-/// The greeting of a connection and its first report, or a report with news.
+/// Simulates the exchange in which `to` checks the disk of `from`. It happens when a connection
+/// opens, and again whenever `from` has an update.
 void DiskBackups::handshake(const RecoveryPort& port, Slot from, Slot to)
 {
     auto& link = m_members[to].links[from];
@@ -247,7 +252,8 @@ void DiskBackups::handshake(const RecoveryPort& port, Slot from, Slot to)
     }
 }
 
-/// Returns the member of whose disk the two know different histories.
+/// Passes what `from` knows about the members' disks to `to`. Returns a member for whose disk the
+/// two know conflicting histories, or an empty id.
 NodeId DiskBackups::mergeKnowledge(const MemberView& view, Slot from, Slot to)
 {
     auto& receiver = m_members[to];
@@ -279,7 +285,7 @@ void DiskBackups::updateRecordCount(const MemberView& view, Slot from, Slot to)
     }
 }
 
-/// The member marks its disk, and its process ends.
+/// Marks the member's disk so that the member cannot start again, and ends the member's process.
 void DiskBackups::stopMember(const RecoveryPort& port, Slot slot, std::string why)
 {
     const auto note = port.recordNote(slot, causeFor(slot), "marks its disk, and stops: " + why);
@@ -287,7 +293,7 @@ void DiskBackups::stopMember(const RecoveryPort& port, Slot slot, std::string wh
     port.exitProcess(slot, note);
 }
 
-/// Empty if `to` accepts the disk of `from`.
+/// Returns why `to` refuses the disk of `from`, or an empty string if `to` accepts the disk.
 std::string DiskBackups::refusalOf(const MemberView& view, Slot from, Slot to) const
 {
     const auto name = view.nameOf(view.idOf(from));
@@ -302,7 +308,8 @@ std::string DiskBackups::refusalOf(const MemberView& view, Slot from, Slot to) c
                        : fmt::format("{} does not accept it: {}", view.nameOf(view.idOf(to)), why);
 }
 
-/// The newest act that has swapped this member's disk, or else any disk.
+/// Returns the latest action that swapped this member's disk, or else the latest that swapped any
+/// disk.
 EventId DiskBackups::causeFor(Slot member) const
 {
     const auto own = std::find_if(m_swaps.rbegin(), m_swaps.rend(),

@@ -16,11 +16,12 @@ using trace::Life;
 
 namespace {
 
-/// As on a real node, a timer that the rules hold back tries again after this time.
+/// A timer that the rejoin rules hold back fires again after this delay, as on a real node.
 constexpr Duration heldTimerPause = std::chrono::milliseconds(100);
 
-/// The time since the Unix epoch at which an operator replaces a disk. Rules may rely on a node
-/// that boots less than once a second, which a simulated node need not do.
+/// Returns the simulated wall-clock time, since the Unix epoch, at which an operator replaces a
+/// disk. The time grows by one second per boot. The rejoin rules may assume that a node boots less
+/// than once a second, but a simulated node can boot more often.
 Duration declaredAfter(std::uint32_t boots)
 {
     return std::chrono::seconds(1'000'000 + std::int64_t{boots});
@@ -82,12 +83,12 @@ bool DiskRecovery::restoreDisk(const RecoveryPort& port, Slot member, EventId ac
 {
     const bool ran = stopForSwap(port, member, act);
     restoreState(member, m_backups.detach().restore(port, member, act));
-    onStopped(member); // the copy may be from a time when the member's process ran
+    onStopped(member); // The backup may have been taken while the member was running.
     addReplaced(port.idOf(member));
     return ran;
 }
 
-/// Crashes the member, because it gets another disk. Returns whether its process existed.
+/// Crashes the member before its disk is swapped. Returns true if the member's process was running.
 bool DiskRecovery::stopForSwap(const RecoveryPort& port, Slot member, EventId act) const
 {
     if (port.lifeOf(member) == Life::Crashed) {
@@ -104,7 +105,8 @@ void DiskRecovery::addReplaced(NodeId id)
     }
 }
 
-/// The rules assume that the new process has new connections, on which no old message arrives.
+/// Starts the rejoin of a member. Drops old messages to and from the member, because the rejoin
+/// rules assume that a new process has new connections.
 void DiskRecovery::startRejoin(const RecoveryPort& port, Slot member, EventId cause)
 {
     if (m_backups && !m_backups.detach().admitStart(port, member)) {
@@ -158,7 +160,8 @@ void DiskRecovery::afterAct(const RecoveryPort& port)
 
 bool DiskRecovery::admitBoot(const RecoveryPort& port, Slot member)
 {
-    // The process of a rejoining member runs already, so startRejoin() has asked its peers.
+    // A rejoining member's process is already running, and startRejoin() has checked it with its
+    // peers.
     return !m_backups || isRejoining(member) || m_backups.detach().admitStart(port, member);
 }
 
@@ -263,8 +266,8 @@ void DiskRecovery::restoreState(Slot member, const RecoveryState& state)
     }
 }
 
-/// The rejoining member reads the position of each peer that it can hear, and the two exchange
-/// their notices.
+/// Lets the rejoining member read the position of each reachable peer, and exchange replacement
+/// notices with that peer.
 void DiskRecovery::pollPeers(const MemberView& view, Slot member)
 {
     const auto& rescue = node::rescueOf(view.protocol());
@@ -289,7 +292,7 @@ void DiskRecovery::pollPeers(const MemberView& view, Slot member)
     }
 }
 
-/// Passes on the notices that the sender had before the event `sent`.
+/// Copies to `to` the replacement notices that `from` knew before the event `sent`.
 void DiskRecovery::passNotices(Slot from, Slot to, EventId sent, EventId lastEvent)
 {
     auto& known = m_members[to].notices;
@@ -303,7 +306,8 @@ void DiskRecovery::passNotices(Slot from, Slot to, EventId sent, EventId lastEve
     }
 }
 
-/// Returns whether the node may boot. Its disk then has the writes that the rules ask for.
+/// Returns true if the rejoining member may boot. In that case, first applies the writes that the
+/// rejoin rules require to the member's disk.
 bool DiskRecovery::prepareDiskForBoot(const RecoveryPort& port, Slot member)
 {
     auto& rejoin = m_members[member].rejoin.detach();
@@ -334,7 +338,8 @@ bool DiskRecovery::prepareDiskForBoot(const RecoveryPort& port, Slot member)
     return true;
 }
 
-/// Follows each step and act. A boot is a step, so it cannot be part of this one.
+/// Advances all rejoins after each step and action. A boot is only scheduled here, because it is a
+/// step of its own.
 void DiskRecovery::advanceRejoins(const RecoveryPort& port)
 {
     for (const auto id : m_replaced) {

@@ -11,7 +11,8 @@ namespace lightcone::sim {
 
 namespace {
 
-/// Gives an action the names of its nodes. engine/faults/actions has the words.
+/// Converts a simulator action to its scenario form, which names the nodes. The syntax is defined
+/// in engine/faults/actions.
 struct ActionFormatter
 {
     using Act = faults::actions::Act;

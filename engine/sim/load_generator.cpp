@@ -154,7 +154,8 @@ LoadGenerator::OpenLoop::findFreeClient(const Clients& all,
                                         std::span<const trace::Region> regions) const
 {
     const auto isFree = [&](Slot client) { return all.at(client).client.open() == 0; };
-    // The regions take turns. Otherwise the first client's region would send almost all requests.
+    // Rotate through the regions. Otherwise the first client's region would send almost all
+    // requests.
     if (!regions.empty()) {
         const auto& inRegion = regions[nextRequest % regions.size()].nodes;
         for (const auto client : clients) {

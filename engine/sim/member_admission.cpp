@@ -14,7 +14,8 @@ node::Backlog::Request backlogRequestOf(const MemberAdmission::Arrival& arrival)
 
 } // namespace
 
-/// A protocol without the parameter `release` could not get its old traces back, so it keeps them.
+/// Selects the admission policy of the simulated release. A protocol without a `release` parameter
+/// keeps the original policy, because its old traces could not be reproduced otherwise.
 MemberAdmission::MemberAdmission(const node::Card& card, const node::Setup& setup)
     : m_card(&card)
     , m_control(card)

@@ -51,7 +51,8 @@ std::optional<Instant> SimulatedDisk::planSync(Instant now, const LatencyModel& 
     if (m_lastWriteOfSync != 0 && !(urgent && now < m_begin)) {
         return std::nullopt;
     }
-    // A flush that a forced write brings forward keeps its latency.
+    // If a forced write makes a planned flush start earlier, the flush keeps the latency that was
+    // drawn for it.
     const auto takes = m_lastWriteOfSync != 0 ? m_due - m_begin : drawLatency(latency);
     m_begin = urgent ? now : now + idle;
     m_lastWriteOfSync = m_written;
@@ -72,7 +73,7 @@ EventId SimulatedDisk::finishSync(Instant now)
 {
     check(m_lastWriteOfSync > m_durable && m_lastWriteOfSync <= m_written,
           "a sync that covers something");
-    // A user can finish it before it would have begun.
+    // With manual stepping, a user can finish a sync before its planned start.
     m_begin = std::min(m_begin, now);
     const auto count = static_cast<std::ptrdiff_t>(m_lastWriteOfSync - m_durable);
     auto& disk = m_disk.detach();

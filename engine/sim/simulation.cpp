@@ -12,8 +12,8 @@ namespace lightcone::sim {
 
 namespace {
 
-/// What a dice stream is used for. Streams are independent, so that a fault changes as little
-/// randomness as possible.
+/// The purpose of a stream of random numbers. The streams are independent, so that injecting a
+/// fault changes as few other random choices as possible.
 enum class DiceStream : std::uint64_t { Network = 1, Node = 1000, Disk = 1'000'000 };
 
 Dice diceFor(const Settings& settings, DiceStream purpose, std::uint64_t which = 0)
@@ -118,7 +118,8 @@ Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
     : Simulation(protocol, std::move(setup), settings)
 {
     m_network.copyFaultsFrom(network);
-    m_eventQueue = EventQueue(); // the members have been running; none boots by itself
+    // Remove the initial boots, because the members were already running.
+    m_eventQueue = EventQueue();
     m_last = last;
     m_instant = now;
     m_nextReport = trace::startOfPeriod(now) + trace::utilisationPeriod;
@@ -150,7 +151,8 @@ Simulation& Simulation::operator=(const Simulation&) = default;
 Simulation& Simulation::operator=(Simulation&&) noexcept = default;
 Simulation::~Simulation() = default;
 
-/// The new dice are forks of those that the run began with, so that no seed repeats its beginning.
+/// The new generators are forked from the run's original generators, so that no seed repeats the
+/// random numbers from the start of the run.
 void Simulation::reseed(std::uint64_t seed)
 {
     m_network.reseed(diceFor(settings(), DiceStream::Network).fork(0).fork(seed));
@@ -258,7 +260,7 @@ void Simulation::skipStaleEntries()
     while (!m_eventQueue.empty() && !validateTop()) { }
 }
 
-/// Whether the top agenda entry is valid. If not, it has been removed.
+/// Returns true if the top entry of the event queue is still valid. Otherwise removes the entry.
 bool Simulation::validateTop()
 {
     const auto top = m_eventQueue.top();
@@ -341,7 +343,8 @@ Slot Simulation::slotOf(NodeId id) const
 {
     if (const auto& places = m_config->memberSlots;
         id.value < places.size() && places[id.value] != nowhere) {
-        return places[id.value]; // Every message comes here, so members take the short way.
+        // This is the fast path for members, because every message needs this lookup.
+        return places[id.value];
     }
     const auto place = findSlot(id);
     check(place.has_value(), "a node or client that there is");

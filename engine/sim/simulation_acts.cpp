@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-/// Applies actions to a world.
+/// The part of Simulation that applies actions.
 namespace lightcone::sim {
 
 using trace::Direction;
@@ -17,7 +17,8 @@ using trace::Kind;
 
 Result<void> Simulation::apply(const Action& action, std::string_view text, trace::EventSink* sink)
 {
-    m_step.reset(); // even if the action is refused, because no node has made a new step
+    // Reset the last step even if the action is refused, because no node has made a new step.
+    m_step.reset();
     if (const auto reason = whyNot(action)) {
         return fail(*reason);
     }
@@ -52,7 +53,8 @@ void Simulation::ActionHandler::operator()(const EndFault& end) const
         std::visit(*this, parts.front());
         return;
     }
-    // A region's fault may have missed a member, such as a spare.
+    // Skip restarts and resumes that are impossible. A fault of a region may have missed a member,
+    // such as a spare.
     std::erase_if(parts, [this](const Action& part) {
         return (std::holds_alternative<Restart>(part) || std::holds_alternative<Resume>(part))
             && simulation.whyNot(part);
@@ -182,7 +184,7 @@ void Simulation::ActionHandler::operator()(const DeliverMessage& deliver) const
     if (packet.heldBy == 0) {
         advanceIfDue(deliver.when, packet.due);
     }
-    // An action by hand overrides chance and rules, but does not cross a cut link.
+    // A manual delivery overrides random loss and rules, but cannot cross a cut link.
     packet.lost.reset();
     simulation.deliver(slot, sink);
 }

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-/// Processors, and the marks of all queues.
+/// The part of Simulation that models CPUs, and marks queueing delays in the trace.
 namespace lightcone::sim {
 
 using Decision = node::AdmissionControl::Decision;
@@ -55,7 +55,7 @@ void Simulation::ActionHandler::operator()(const SetCpu& set) const
     recordCondition(trace::Kind::Cpu, set.node, set.condition);
 }
 
-/// Whether this entry of the agenda has to pass the processor of its owner.
+/// Returns true if this entry of the event queue must wait in its owner's CPU queue.
 bool Simulation::needsCpu(Slot owner, const QueueEntry& due) const
 {
     if (!isMember(owner) || m_machines[owner].life != Life::Up
@@ -70,7 +70,8 @@ bool Simulation::needsCpu(Slot owner, const QueueEntry& due) const
     return !packet.lost && !m_network.isCut(idOf(packet.from), idOf(owner));
 }
 
-/// A timer can be armed again while it is queued, and a person can take a message away.
+/// Returns true if an entry of a CPU queue is still valid. While the entry waits, its timer can be
+/// set again, or a user can remove its message.
 bool Simulation::isStillDue(const QueueEntry& due) const
 {
     return due.order
@@ -104,7 +105,8 @@ node::AdmissionControl::Arrival Simulation::arrivalOf(const Packet& packet, Inst
             .queueDelay = queueDelayAt(packet.to, now).first};
 }
 
-/// Only new work for a client is shed, and only if it reaches a running member.
+/// Decides whether to admit or shed a message. Only new work for a client can be shed, and only if
+/// it reaches a running member.
 Decision Simulation::admissionOf(const QueueEntry& message) const
 {
     const auto& packet = m_packets[message.index];
@@ -118,7 +120,8 @@ Decision Simulation::admissionOf(const QueueEntry& message) const
     return m_machines[packet.to].admission.decide(now, arrivalOf(packet, now));
 }
 
-/// A message that needs the processor is still on the agenda only if enqueue() has refused it.
+/// Drops the message if it is shed or the CPU queue is full, and returns true in that case. A
+/// message that needs the CPU is still in the event queue only if enqueue() has refused it.
 bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
 {
     const auto& packet = m_packets[message.index];
@@ -142,8 +145,9 @@ bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
     return true;
 }
 
-/// Moves the top of the agenda to the processor's queue. False if there is no room, which never
-/// holds for the member's own timers and messages.
+/// Moves the top entry of the event queue to the owner's CPU queue. Returns false if the entry is
+/// shed or the CPU queue is full. The size limit does not apply to timers, or to messages that the
+/// member sends to itself.
 bool Simulation::enqueue(Slot owner)
 {
     const auto due = m_eventQueue.top();
@@ -155,7 +159,8 @@ bool Simulation::enqueue(Slot owner)
         return false;
     }
     m_eventQueue.pop();
-    // RecoveryPort::deferDelivery() puts a message back, and it must keep its turn.
+    // Insert in sorted order, because a message that RecoveryPort::deferDelivery() has put back
+    // must keep its position.
     const auto turnOf = [](const QueueEntry& each) { return std::pair(each.at, each.order); };
     queue.insert(std::ranges::upper_bound(queue, turnOf(due), {}, turnOf), due);
     if (queue.front().order == due.order) {
@@ -164,8 +169,9 @@ bool Simulation::enqueue(Slot owner)
     return true;
 }
 
-/// An arrival makes no event, so settle() queues all arrivals before the next event in advance. An
-/// act can come before them, and change their fate.
+/// Moves entries that have not arrived yet from the CPU queues back to the event queue. An arrival
+/// records no event, so settle() enqueues all arrivals up to the next event in advance. An action
+/// can precede those arrivals, and change their outcome.
 void Simulation::returnFutureArrivals()
 {
     for (Slot owner = 0; owner < m_processors.size(); ++owner) {
@@ -200,7 +206,8 @@ void Simulation::planCpu(Slot owner)
     m_eventQueue.push({start + cpu.stepTime, cpu.order, owner, EntryKind::Cpu});
 }
 
-/// After a crash, a pause or its end. Work that was begun is done again.
+/// Replans the member's CPU after a crash, a pause or a resume. Work that was in progress starts
+/// again from its beginning.
 void Simulation::restartCpu(Slot owner, trace::EventSink* sink)
 {
     if (m_processors.empty()) {
@@ -232,11 +239,13 @@ bool Simulation::validateCpuEntry()
     return false;
 }
 
-/// A step happens at the end of its processor time, so nothing that it sends leaves earlier.
+/// Executes the step at the front of the CPU queue. A step happens at the end of its CPU time, so
+/// its messages cannot leave earlier.
 void Simulation::finishCpu(Slot owner, trace::EventSink* sink)
 {
     auto& cpu = m_processors[owner];
-    // The guard against saved disks may just have stopped the member.
+    // The queue can be empty, because the guard against restored disks may just have stopped the
+    // member.
     if (!cpu.queue.empty() && isStillDue(cpu.queue.front())) {
         const auto due = cpu.queue.front();
         cpu.queue.pop_front();
@@ -252,7 +261,7 @@ void Simulation::finishCpu(Slot owner, trace::EventSink* sink)
     planCpu(owner);
 }
 
-/// At the message's Send or Deliver: see trace::queueWaitsOf().
+/// Marks the message's queueing delays at its Send or Deliver event. See trace::queueWaitsOf().
 void Simulation::markWaits(const Packet& packet, EventId event, trace::EventSink& sink) const
 {
     const auto mark = [&](const trace::QueueWait& wait) {
@@ -275,7 +284,8 @@ void Simulation::startReports()
         std::min(m_nextReport, trace::startOfPeriod(m_instant) + trace::utilisationPeriod);
 }
 
-/// Periods without an event are reported together with the one before them.
+/// Marks the utilisation of the periods that have ended. A period without events is merged with the
+/// preceding period.
 void Simulation::reportUtilisation(trace::EventSink* sink)
 {
     const auto from = m_nextReport - trace::utilisationPeriod;

@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 #include <utility>
 
-/// Links that have a bandwidth, and connections that close.
+/// The part of Simulation that models bandwidth limits and closed connections.
 namespace lightcone::sim {
 
-/// Sends a message where a bandwidth may apply. Its bytes stream through the sender's uplink and
-/// the link at the same time, so the later of the two decides.
+/// Sends a message to which a bandwidth limit may apply. The bytes pass through the sender's uplink
+/// and the link at the same time, so whichever finishes later determines the arrival.
 faults::network::DeliveryOutcome Simulation::transmit(Packet& packet)
 {
     const auto from = idOf(packet.from);
@@ -50,7 +50,8 @@ void Simulation::markLinkBusy(Slot from, Slot to, Instant until)
     m_busyLinks[{from, to}].setBusyInterval(m_instant, m_instant, until);
 }
 
-/// After a crash. The links are then free for the member's next life.
+/// Drops the messages that a crashed member had not finished transmitting. The member's links are
+/// then idle when it restarts.
 void Simulation::dropUnsent(Slot from, trace::EventSink* sink)
 {
     std::vector<Instant> lastArrivals(slotCount(), m_instant);
@@ -75,7 +76,7 @@ void Simulation::dropUnsent(Slot from, trace::EventSink* sink)
     }
 }
 
-/// The messages that travel on a link, in the order of their arrival. Held ones do not travel.
+/// Returns the messages in flight on a link, in order of arrival. Held messages are excluded.
 std::vector<std::uint32_t> Simulation::packetsOn(Slot from, Slot to) const
 {
     std::vector<std::uint32_t> slots;

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-/// Members: boot, steps, writes, timers, crashes and pauses.
+/// The part of Simulation that runs the members: boots, steps, writes, timers, crashes and pauses.
 namespace lightcone::sim {
 
 using trace::Event;
@@ -104,7 +104,8 @@ void Simulation::resume(Slot place, EventId cause, trace::EventSink* sink)
     machine.parked.clear();
 }
 
-/// The durability rule: the write that must be durable before this step's messages may leave.
+/// Returns the number of the write that must be durable before this step's messages may leave. That
+/// is the latest forced write, including the writes of this step.
 std::uint64_t Simulation::barrierOf(const Machine& machine) const
 {
     auto barrier = machine.storage.forced();
@@ -144,7 +145,9 @@ void Simulation::performEffects(Slot place, EventId step, trace::EventSink* sink
         } else if (const auto* reply = std::get_if<node::Reply>(&effect)) {
             const auto asker = m_clients.findByIdAtNodes(reply->request.client);
             if (!asker) {
-                continue; // it asked the real nodes that this simulation continues
+                // The request came from a client of the real cluster that this simulation
+                // continues, so nobody receives the reply.
+                continue;
             }
             Packet packet;
             packet.to = *asker;
@@ -293,7 +296,7 @@ void Simulation::fireTimer(std::uint32_t slot, trace::EventSink* sink)
     m_step->timer = id;
 }
 
-/// Timers run on the node's own clock, so the new rate changes their remaining time.
+/// Sets a node's clock. Timers run on that clock, so a new rate changes their remaining time.
 void Simulation::setClock(const SetClock& set, EventId cause, trace::EventSink* sink)
 {
     const auto place = slotOf(set.node);

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-/// Messages on the network.
+/// The part of Simulation that sends, delivers, drops and duplicates messages.
 namespace lightcone::sim {
 
 using trace::Channel;
@@ -17,11 +17,11 @@ using trace::Life;
 
 namespace {
 
-constexpr std::uint64_t isHeld = 0; // no agenda entry
+constexpr std::uint64_t isHeld = 0; // A held message has no entry in the event queue.
 
 } // namespace
 
-/// Sends the message: records its Send and decides its fate.
+/// Sends a message: records its Send event, and decides whether and when it arrives.
 EventId Simulation::sendPacket(Packet packet, EventId cause, trace::EventSink* sink)
 {
     const auto from = idOf(packet.from);
@@ -63,7 +63,7 @@ EventId Simulation::sendPacket(Packet packet, EventId cause, trace::EventSink* s
     return name;
 }
 
-/// Stores the message and adds an agenda entry, unless a rule holds it.
+/// Stores the message, and schedules its arrival unless a rule holds the message.
 void Simulation::addInFlight(Packet packet)
 {
     std::uint32_t slot = 0;
@@ -88,7 +88,7 @@ void Simulation::schedule(std::uint32_t slot, Instant due)
     auto& packet = m_packets[slot];
     packet.due = due;
     packet.order = nextOrder();
-    // A lost message disappears half-way, where it is visible.
+    // A lost message is dropped halfway along the link, so that the user can see the loss.
     const auto at = packet.lost ? m_instant + (due - m_instant) / 2 : due;
     m_eventQueue.push({at, packet.order, slot, EntryKind::Message});
 }
@@ -109,7 +109,8 @@ void Simulation::deliver(std::uint32_t slot, trace::EventSink* sink)
         drop(slot, *arrived.lost, sink);
         return;
     }
-    // What has waited for the processor had passed the link before.
+    // A message that has waited for the CPU has already crossed the link, so a cut does not affect
+    // it.
     if (m_network.hasCuts() && !m_cpuWait
         && m_network.isCut(idOf(arrived.from), idOf(arrived.to))) {
         drop(slot, DropReason::Cut, sink);
@@ -184,14 +185,15 @@ void Simulation::duplicate(const Packet& packet, trace::EventSink* sink)
     copy.heldBy = 0;
     const auto from = idOf(copy.from);
     const auto to = idOf(copy.to);
-    // A copy is made on the way, so it does not overtake the queue in which its original waits.
+    // The network duplicates a message in transit, so the copy cannot overtake the queue in which
+    // the original waits.
     const auto made =
         std::max(m_instant, m_network.hasBandwidthLimit(from, to) ? packet.due : packet.uplinkDone);
     copy.due = made + m_network.drawLatency(from, to);
     addInFlight(std::move(copy));
 }
 
-/// Releases the messages that a rule held. They take as long as they would have taken.
+/// Releases the messages that a rule has held. Each message then takes its original travel time.
 void Simulation::releaseHeldPackets(std::uint32_t rule)
 {
     std::vector<std::pair<EventId, std::uint32_t>> held;

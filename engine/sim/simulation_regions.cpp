@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-/// Acts on a whole region.
+/// The part of Simulation that applies an action to a whole region.
 namespace lightcone::sim {
 namespace {
 
@@ -86,7 +86,8 @@ void Simulation::ActionHandler::applyParts(const std::vector<Action>& parts) con
             std::visit(*this, part);
             continue;
         }
-        // Each boot is a step of its own, so that the invariants see it.
+        // Schedule each boot as a separate step, so that the invariants are checked after each
+        // boot.
         const auto place = simulation.slotOf(restart->node);
         simulation.m_machines[place].bootCause = act;
         simulation.m_eventQueue.push(

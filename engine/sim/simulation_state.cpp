@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <tuple>
 
-/// Describes a world's state for views.
+/// The part of Simulation that describes the cluster's state for the views.
 namespace lightcone::sim {
 
 using trace::ClusterState;

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-/// Which actions are possible at the moment, and why others are not.
+/// The part of Simulation that decides whether an action is possible now, and explains why not.
 namespace lightcone::sim {
 
 using trace::Life;

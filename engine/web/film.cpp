@@ -19,24 +19,24 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// The time between two key drawings of the nodes. Boards and timelines have every second one.
+/// The time between two keyframes of the nodes. Boards and timelines use every second keyframe.
 constexpr Duration defaultKeyframeGap = milliseconds(100);
-constexpr std::int64_t maxKeyframes = 2400; ///< a longer story has its key drawings further apart
+constexpr std::int64_t maxKeyframes = 2400; ///< a longer lesson spaces its keyframes further apart
 constexpr Duration fallingTime = milliseconds(700);
 constexpr std::size_t maxBoards = 4;
 
-/// One picture on one screen.
+/// The animation of one picture, for either a wide or a narrow screen.
 struct Track
 {
     enum class Kind : std::uint8_t { Nodes, Board, Gauges, Timeline };
     Kind kind = Kind::Nodes;
     bool narrow = false;
-    std::size_t which = 0; ///< of the boards
-    std::vector<boost::json::array> steps{}; ///< the drawings on the way to each step
-    boost::json::array sizes{}; ///< each change: step, drawing of that step, width, height
+    std::size_t which = 0; ///< the board's index, for Kind::Board
+    std::vector<boost::json::array> steps{}; ///< for each step, the frames that lead to it
+    boost::json::array sizes{}; ///< one entry per size change: step, frame, width, height
     render::Rect rect{}; ///< empty while the lesson does not show this picture
     std::size_t newest = 0;
-    bool ages = false; ///< the newest drawing changes with the time alone
+    bool ages = false; ///< true if the newest frame changes with time, even without a new event
 };
 
 std::vector<Track> tracksOf(const Storyboard& storyboard)
@@ -59,7 +59,8 @@ std::vector<Track> tracksOf(const Storyboard& storyboard)
     return tracks;
 }
 
-/// The room of a track's picture. One that a lesson shows alone gets that of the others too.
+/// Returns the rectangle of a track's picture. If a lesson shows only one picture, that picture
+/// also gets the space of the others.
 render::Rect trackRectOf(const Track& track, const Storyboard& storyboard,
                          const render::Staging* staged)
 {
@@ -86,14 +87,14 @@ render::Rect trackRectOf(const Track& track, const Storyboard& storyboard,
                                             : places.gauges;
 }
 
-/// The moments of all key drawings.
+/// The moments of all keyframes.
 struct KeyframePlan
 {
     struct Keyframe
     {
         std::size_t step = 0;
-        std::int64_t number = 0; ///< on the way to that step, from 1
-        bool stands = false; ///< the step itself
+        std::int64_t number = 0; ///< the 1-based position in the transition to that step
+        bool stands = false; ///< true for the last keyframe, which shows the step itself
     };
     std::vector<SceneState> moments;
     std::vector<Keyframe> keyframes;
@@ -104,7 +105,7 @@ KeyframePlan scriptOf(const Storyboard& storyboard, bool onlyStills)
 {
     std::vector<scenario::pacing::Pacing> ways;
     Duration whole{};
-    // A story opens on its first step, so there is no way to it.
+    // The film opens on its first step, so that step has no transition.
     auto from = storyboard.steps.front().at;
     for (const auto& step : storyboard.steps) {
         whole += ways.emplace_back(lessons::stagedPacing(storyboard.recording.trace, from, step.at))
@@ -161,7 +162,7 @@ render::Drawing drawingOf(const Scene& scene, Track& track)
                                             : scene.timeline(track.rect);
 }
 
-/// Notes the size of the track's next drawing, if it is another.
+/// Records the size of the track's next frame if that size has changed.
 void resize(Track& track, std::size_t step, const render::Rect& place)
 {
     const auto before = std::exchange(track.rect, place);
@@ -203,7 +204,7 @@ Result<std::string> filmOf(const Storyboard& storyboard, const Progress& progres
     for (const auto& track : tracks) {
         constexpr std::array kinds{"nodes", "board", "gauges", "timeline"};
         if (track.sizes.size() == 1 && track.rect.height <= 0) {
-            continue; // it is never shown
+            continue; // The lesson never shows this picture.
         }
         all.push_back(boost::json::object{
             {"picture", kinds.at(static_cast<std::size_t>(track.kind))},

@@ -31,7 +31,7 @@ std::uint64_t hashOfText(std::string_view text)
     return hasher.value();
 }
 
-/// All of an item but its place.
+/// All properties of a drawing item except its coordinates.
 struct ItemStyle
 {
     std::string_view tag;
@@ -91,8 +91,9 @@ struct ItemStyle
     }
 };
 
-/// The window draws each frame anew, so things that move with the time need no key there. Here they
-/// get one from what they stand for.
+/// Derives a key for an item that has none, from the event or node that the item represents. The
+/// window redraws each frame, so items that move with time need no key there. A page needs a key to
+/// follow an item from frame to frame.
 std::uint64_t impliedKey(const DrawingItem& item)
 {
     const auto& subject = item.hitTarget;
@@ -117,7 +118,7 @@ std::size_t FrameStore::Table::numberOf(std::uint64_t hash, Write write)
     return place->second;
 }
 
-/// Turns the items of one drawing into elements of SVG.
+/// Converts the items of one drawing to SVG elements.
 class FrameStore::Writer
 {
 public:
@@ -136,7 +137,8 @@ public:
         }
         for (std::size_t i = 0; i < keys.size(); ++i) {
             m_item = &drawing.items[i];
-            // Of equal words without a subject, nobody knows which one has gone where.
+            // Identical texts without a hit target get no key, because they cannot be matched
+            // between frames.
             const bool vague =
                 m_item->key == 0 && m_item->hitTarget == HitTarget{} && uses[keys[i]] > 1;
             m_key = vague ? 0 : keys[i];
@@ -149,7 +151,8 @@ public:
     }
 
 private:
-    /// Each element of a drawing has a key of its own, and keeps its tag and its count of numbers.
+    /// Returns the key for an SVG element. Keys are unique within a drawing. Across drawings, one
+    /// key always has the same tag and the same number of coordinates.
     std::size_t keyFor(const ItemStyle& style, std::size_t numbers)
     {
         if (m_key == 0) {

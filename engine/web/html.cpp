@@ -17,7 +17,8 @@ namespace {
 
 using render::ColorRole;
 
-/// The variables of the style sheet: each ink by its number, and some by their name.
+/// Returns the CSS variables for a colour scheme. Every colour role has a variable by number, and
+/// some roles also have a variable by name.
 Result<std::string> coloursOf(const std::filesystem::path& resources, render::ColorScheme shade)
 {
     const auto file = resources / "theme" / "tokens.json";

@@ -17,8 +17,8 @@ namespace lightcone::web {
 
 namespace {
 
-/// Returns the attempt at the task that the session's current branch gets furthest in. A puzzle
-/// that nobody has begun is an attempt too.
+/// Returns the attempt at the task in which the session's current branch has got furthest. A puzzle
+/// counts as an attempt even before the first choice.
 lessons::AttemptState gradedAttemptOf(const std::string& text)
 {
     using Outcome = lessons::TaskGrade::Outcome;
@@ -93,7 +93,8 @@ Result<std::string> linkTo(const LinkRequest& request)
         return fits.error();
     }
     const auto page = pageOfRun(request.resources, request.session, protocol);
-    // A shipped lesson without a cursor or an action begins at its first text.
+    // A link to an unchanged shipped lesson without a saved cursor needs no run data. The page then
+    // opens at the lesson's first text.
     const bool isUntouched = !page.lesson.empty() && !session::readMetadata(request.session).opensAt
         && session::withMetadata(request.session, {}) == language::readText(page.lesson);
     return Result<std::string>(boost::system::in_place_value,

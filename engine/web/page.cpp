@@ -62,7 +62,7 @@ std::string sectionOf(const Storyboard& storyboard, std::size_t number)
     return out;
 }
 
-/// notice: markup below the title.
+/// Returns the HTML body of the page. `notice` is markup that appears below the title.
 std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbours,
                    const std::string& notice)
 {
@@ -111,7 +111,8 @@ std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbour
         + "</footer>\n";
 }
 
-/// Why people cannot act in the page. A playable page shows this only if its engine fails.
+/// Returns the notice that explains why the reader cannot act on the run. A playable page shows the
+/// notice only if its engine fails.
 std::string noticeOf(const ExportSource& source, const PageTranslations& translations,
                      const SiteNavigation& neighbours)
 {

@@ -70,7 +70,8 @@ Result<Playground> playgroundOf(const std::filesystem::path& resources, const no
     if (!form) {
         return Error{form.error().message, file.string()};
     }
-    // The prefix keeps a label apart from the same word in a node's state.
+    // The prefix "choice/" lets a label have a different translation than the same word in a node's
+    // state.
     const auto translated = [&](const std::string& label) {
         const auto text = translations.translate("choice/" + label);
         return text == "choice/" + label ? label : text;
@@ -102,7 +103,7 @@ Result<Playground> playgroundOf(const std::filesystem::path& resources, const no
 
 std::string playerConfigOf(const ExportSource& source, const SiteNavigation& neighbours)
 {
-    // The other branches of a saved session repeat its solutions, so they are left out.
+    // Drop the other branches of a saved session, because they contain copies of the solutions.
     const auto& whole = scenarioToPlay(source);
     const auto text = session::withMetadata(whole, session::readMetadata(whole));
     boost::json::object opening{

@@ -28,9 +28,10 @@ namespace {
 using explain::episodes::Episode;
 
 constexpr double reportWidth = 960;
-constexpr std::size_t maxPicturedEpisodes = 12; ///< episodes; a ticket takes no large files
+/// Keeps the report small enough to attach to a ticket.
+constexpr std::size_t maxPicturedEpisodes = 12;
 
-/// Indexed by analysis::checkers::Standing.
+/// Indexed by analysis::checkers::VerdictStatus.
 constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"};
 
 class ReportWriter
@@ -119,8 +120,8 @@ private:
                 + element("pre", scenario);
     }
 
-    /// The episode's figure. Where it has no messages, as in most logs, the newest events tell
-    /// more.
+    /// Returns the episode's sequence diagram. If the episode has no messages, as in most logs,
+    /// returns a timeline of the latest events instead.
     [[nodiscard]] std::string messagesOf(const Episode& episode, const Scene& scene) const
     {
         const auto figure = m_figures.figureFor(episode);
@@ -139,7 +140,8 @@ private:
         return out + element("p", figure.legend, R"( class="place")");
     }
 
-    /// In the words of the pictures, where they have some.
+    /// Describes an event in one sentence. Uses the same labels as the pictures where such labels
+    /// exist.
     [[nodiscard]] std::string sentenceOf(EventId id) const
     {
         using Is = trace::Kind;
@@ -168,14 +170,17 @@ private:
             : (event.kind == Is::Cut || event.kind == Is::Heal ? "" : node) + landmark;
     }
 
-    /// "2026-03-01 14:05:09 · " in a log with dates. Finer digits may come from spreading.
+    /// Returns a prefix such as "2026-03-01 14:05:09 · ", or an empty string if the log has no
+    /// dates. Omits fractions of a second, which the importer may have made up to separate equal
+    /// timestamps.
     [[nodiscard]] std::string timeOfDayAt(Instant at) const
     {
         const auto time = trace::timeOfDay(m_logBegan, at);
         return time ? trace::toIso(*time).substr(0, 19).replace(10, 1, " ") + " · " : "";
     }
 
-    /// Where stamps have no year, only the quoted lines know the time of day.
+    /// Returns the episode's time as text. If the log's timestamps have no year, the time of day
+    /// comes from the episode's first quoted line.
     [[nodiscard]] std::string timeOf(const Episode& episode) const
     {
         auto text = timeOfDayAt(episode.from);
@@ -199,8 +204,8 @@ private:
                      m_palette, m_own("Overview"));
     }
 
-    /// For each episode: the nodes and their messages. In a long list, those that had the
-    /// most consequences get them.
+    /// Returns, for each episode, the pictures of the nodes and their messages. If there are many
+    /// episodes, only those with the most consequences get pictures.
     Result<std::vector<std::string>> picturesOf(const std::vector<Episode>& all,
                                                 const Progress& progress) const
     {
@@ -285,7 +290,8 @@ private:
         return rows.empty() ? rows : "<table>" + rows + "</table>\n";
     }
 
-    /// Lines with a time form a list, and the others are paragraphs.
+    /// Formats the lines as HTML. Lines with a time become list items, and the others become
+    /// paragraphs.
     static std::string linesOf(const std::vector<explain::episodes::Figure::Line>& lines)
     {
         std::string out;
@@ -302,7 +308,8 @@ private:
         return isInList ? out + "</ol>\n" : out;
     }
 
-    /// Its episodes add only their evidence.
+    /// Returns the HTML section for an incident. The incident's episodes get no sections of their
+    /// own, and only contribute their evidence.
     [[nodiscard]] std::string sectionOf(const explain::incidents::Incident& incident,
                                         const explain::episodes::Figure& figure) const
     {
@@ -376,7 +383,8 @@ Result<std::string> report(const ExportSource& source, const Progress& progress)
                                                 run->instantOf(end), run->translations.pictures,
                                                 progress);
     };
-    // A range only selects the incidents. Their counts and repairs are those of the whole run.
+    // Analyse the whole run, because the range only selects which incidents are shown. An
+    // incident's counts and repairs may lie outside the range.
     const EventId end(run->trace().size());
     const auto figures = readUpTo(end);
     const auto story = last < end ? readUpTo(last).episodeLog() : figures.episodeLog();

@@ -27,17 +27,18 @@ namespace {
 struct ListedLesson
 {
     session::LibraryEntry entry;
-    std::string page; ///< from the site's folder
+    std::string page; ///< the path relative to the site's folder
     std::string pathTitle;
     std::string pathId;
-    std::string terms; ///< for the search; empty in a path that only borrows it
+    std::string terms; ///< the search terms; empty if the lesson belongs to another learning path
     std::string picture{};
 };
 
-/// The first lessons of each path have a picture in the index.
+/// How many lessons at the start of each learning path have a picture in the index.
 constexpr std::size_t picturedLessons = 3;
 
-/// As an attribute: "100,60,log replication;…"
+/// Returns the lesson's search terms as an HTML attribute, such as data-terms="100,60,log
+/// replication;…".
 std::string searchTermsOf(const lessons::SearchableLesson& lesson)
 {
     std::string all;
@@ -47,7 +48,8 @@ std::string searchTermsOf(const lessons::SearchableLesson& lesson)
     return fmt::format(R"( data-terms="{}")", escaped(all));
 }
 
-/// The stage in the middle of a lesson, in the colours of the page's theme.
+/// Returns an SVG of the stage at the lesson's middle step. The SVG uses the colours of the page's
+/// theme.
 std::string coverOf(const ExportSource& source)
 {
     const auto story = storyboardOf(source);
@@ -88,7 +90,8 @@ ExportSource sourceOf(const SiteOptions& options, const std::filesystem::path& f
     return source;
 }
 
-/// Puzzles cannot be watched, so only a playable site of the shipped lessons has them.
+/// Returns the site's learning paths. Puzzles need interaction, so only a playable site of the
+/// shipped lessons includes them.
 std::vector<session::LearningPath> pathsOf(const SiteOptions& options)
 {
     auto paths = session::learningPaths(options.scenarios);
@@ -100,12 +103,12 @@ std::vector<session::LearningPath> pathsOf(const SiteOptions& options)
     return paths;
 }
 
-/// Returns the page of a lesson in the path of its own folder.
+/// Returns the path of a lesson's page within the learning path of the lesson's own folder.
 std::filesystem::path pageOfLesson(const std::filesystem::path& file,
                                    const std::filesystem::path& scenarios)
 {
     const auto page = file.lexically_relative(scenarios).replace_extension(".html");
-    // The puzzles' folder is beside that of the scenarios.
+    // The puzzles' folder is a sibling of the scenarios' folder, so remove the leading "..".
     return *page.begin() == ".." ? page.lexically_relative("..") : page;
 }
 
@@ -150,7 +153,8 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
                 return Error{"a lesson cannot be named 'index', which is the site's home page",
                              entry.file.string()};
             }
-            // A lesson of another folder has a page of its own here, which leads on in this path.
+            // A lesson from another folder gets a second page here, whose links continue this
+            // learning path.
             page = entry.folder == path.id ? page : path.id / page;
             lessons.push_back({std::move(entry), page.generic_string(), title, path.id, terms});
         }
@@ -162,7 +166,7 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
     return lessons;
 }
 
-/// Those that get an engine and a playground.
+/// Returns the protocols for which the site gets an engine and a playground.
 std::set<std::string> playedProtocols(const SiteOptions& options,
                                       std::span<const ListedLesson> lessons)
 {
@@ -187,7 +191,8 @@ std::string titleOfPlayground(const SiteOptions& options, const std::string& pro
         "Playground: " + translations.translate(node::findProtocol(protocol)->card().title));
 }
 
-/// The lessons of one path, and the playgrounds of the protocols that have not been listed yet.
+/// Returns the HTML list of one learning path's lessons, with the playgrounds of the protocols that
+/// are not in `listed` yet.
 std::string listOfPath(const SiteOptions& options, std::span<const ListedLesson> lessons,
                        std::set<std::string>& listed, const PageTranslations& translations)
 {
@@ -294,7 +299,7 @@ Result<void> put(const std::filesystem::path& file, const Result<std::string>& t
         : writeFile(file, *text);
 }
 
-/// The engine and the playground of a protocol.
+/// Writes a protocol's engine script and playground page.
 Result<void> writePlayground(const SiteOptions& options, const std::filesystem::path& folder,
                              const std::string& protocol, const PageTranslations& translations)
 {
@@ -309,7 +314,8 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
     if (!playground) {
         return playground.error();
     }
-    // The stills for a browser without the engine show the run's first moments.
+    // Record the first 500 ms for the still pictures, which a browser shows if it cannot run the
+    // engine.
     const auto& opening = playground->scenarios.at(playground->initial);
     auto parsed = scenario::parser::parseScenario(
         fmt::format("# {}\n{}run 500ms\n", titleOfPlayground(options, protocol), opening));

@@ -72,7 +72,8 @@ std::vector<Paragraph> paragraphsOf(const Storyboard& storyboard, std::size_t nu
     return all;
 }
 
-/// The paragraphs below each other, with their type times the factor. The height is theirs.
+/// Lays out the paragraphs in a column, with their font sizes multiplied by `factor`. The drawing
+/// is as high as the text.
 Drawing columnOf(const std::vector<Paragraph>& paragraphs, double factor,
                  const TextMeasure& measure)
 {
@@ -103,7 +104,7 @@ void addTexts(Drawing& slide, const std::vector<Paragraph>& paragraphs, std::siz
     slide.addDrawing(std::move(column), {columnInset, top});
 }
 
-/// Fills the slide to the right of `left`.
+/// Draws the scene's pictures on the part of the slide to the right of `left`.
 void addPictures(Drawing& slide, const Storyboard& storyboard, const Scene& scene, double left)
 {
     Rect place{0, 0, slideWidth - left - 2 * slideMargin, slideHeight - 2 * slideMargin};
@@ -125,7 +126,8 @@ void addPictures(Drawing& slide, const Storyboard& storyboard, const Scene& scen
     slide.addDrawing(std::move(both), {left + slideMargin, slideMargin});
 }
 
-/// The slides of a run without texts: its overview, each incident or episode, and how it ends.
+/// Builds the slides for a run without lesson texts: an overview, each incident or episode, and the
+/// final state.
 class EpisodeSlides
 {
 public:
@@ -146,7 +148,7 @@ public:
             m_figures, session::RunPrefix::from(m_run.recording), m_progress);
         const auto all = figures.entriesIn(EventId(m_run.from.value + 1));
         const auto begun = m_run.steps.front().at;
-        // Scenes come in the order of their events, which need not be that of the episodes.
+        // Scenes must be built in event order, which can differ from the order of the episodes.
         std::vector<std::pair<EventId, std::size_t>> order{{m_run.steps.back().at, all.size()}};
         for (std::size_t i = 0; i < all.size(); ++i) {
             order.emplace_back(std::max(shownAt(all[i]), begun), i);
@@ -202,7 +204,7 @@ private:
         }
     };
 
-    /// The slide of a fault shows the nodes before it is mended.
+    /// Returns the event that an entry's slide shows. For a fault, the event precedes the repair.
     [[nodiscard]] EventId shownAt(const explain::incidents::RunOutline::Entry& entry) const
     {
         if (const auto* incident = std::get_if<explain::incidents::Incident>(&entry)) {
@@ -229,7 +231,8 @@ private:
         return topic;
     }
 
-    /// Messages that do not fit below the nodes get slides of their own.
+    /// Builds the slides for a figure. Messages that do not fit below the nodes get slides of their
+    /// own.
     [[nodiscard]] Topic topicOf(const explain::episodes::Figure& figure, const Scene& scene) const
     {
         constexpr double minStage = 280;

@@ -23,9 +23,10 @@ constexpr std::size_t maxSteps = 200;
 constexpr std::size_t maxFaultSteps = 24;
 constexpr std::uint64_t maxEvenSteps = 12;
 constexpr std::uint64_t eventsOfAStep = 60;
-constexpr std::uint64_t lookedBack = 2000; ///< events, for the notes of a step
+constexpr std::uint64_t lookedBack = 2000; ///< how many events are searched for a step's notes
 
-/// The sentence for an event at which a run stops; empty for all others.
+/// Returns the sentence for an event that gets a step in the storyboard, such as a crash. Returns
+/// an empty string for all other events.
 std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
 {
     const auto& words = storyboard.translations.pictures;
@@ -56,7 +57,7 @@ std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
     }
 }
 
-/// The newest notes of the nodes after one event and up to another, one a line.
+/// Returns up to three of the nodes' newest notes in the events (after, last], one per line.
 std::string notesBetween(const Storyboard& storyboard, EventId after, EventId last)
 {
     std::string notes;
@@ -76,8 +77,8 @@ std::string notesBetween(const Storyboard& storyboard, EventId after, EventId la
     return notes;
 }
 
-/// A step for each moment with texts or faults. If there are too many, texts and broken promises
-/// stay, and every n-th of the others.
+/// Returns a step for each moment with texts or faults. If there are too many steps, keeps all
+/// texts and invariant violations, and only every n-th of the other steps.
 std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
 {
     constexpr int maxLines = 3;
@@ -155,8 +156,9 @@ bool tells(const scenario::parser::Scenario& scenario)
     });
 }
 
-/// A trace has a lesson's texts, but neither the choices nor what the texts point at. So a
-/// simulated lesson runs again. Nothing if it has no texts, or if the trace has taken another way.
+/// Returns a recording with the lesson's scenario. A trace contains a lesson's texts, but not the
+/// choices of its questions or what the texts point at, so a simulated lesson is run again. Returns
+/// nullopt if the scenario has no texts, or if the new run differs from the trace.
 std::optional<session::Recording> lessonBehind(const session::Recording& recording, EventId last,
                                                const Progress& progress)
 {
@@ -171,8 +173,8 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
     if (!scenario || !tells(*scenario)) {
         return std::nullopt;
     }
-    // A file's scenario may never end. A run asks every few thousand events whether it is
-    // cancelled.
+    // Limit the new run, because a scenario from a file may never end. A run calls `cancelled`
+    // every few thousand events, so counting those calls limits the number of events.
     Progress bounded;
     bounded.cancelled = [&progress, left = last.value / 4096 + 256]() mutable {
         return left-- == 0 || progress.cancelled();
@@ -221,7 +223,7 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
     }
 }
 
-/// Adds the lesson's texts up to `last`, and what it says in the end.
+/// Adds the lesson's texts up to `last`, and the lesson's closing text.
 void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId last,
                bool solutions)
 {

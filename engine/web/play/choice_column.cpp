@@ -1,4 +1,5 @@
-/// The list of manual stepping, and the review of a solved puzzle, as blocks of a playable page.
+/// Builds the UI blocks for the list of choices in manual stepping, and for the review of a solved
+/// puzzle.
 #include "engine/faults/actions/menus.h"
 #include "engine/render/topology/offers.h"
 #include "engine/web/play/page_state.h"
@@ -54,7 +55,7 @@ private:
             : m_page.pageText("Choice {}", {std::to_string(choicesMade)});
         const bool isPast = m_page.session->cursor().event < m_page.session->end().event;
         m_blocks.push_back({"count", isPast ? m_page.pageText("{}, in the past", {count}) : count});
-        // A single group has its own link.
+        // Omit "Deliver everything" if one group's own link already delivers the same messages.
         if (!list.deliverLines.empty()
             && std::ranges::count(list.groups, list.deliverLines,
                                   &session::ChoiceGroup::deliverLines)
@@ -118,7 +119,8 @@ private:
         }
     }
 
-    /// Returns the choice in the words of scenarios: "Vote from n3 to n1 #21", "fire n1 election".
+    /// Returns the choice in scenario syntax, such as "Vote from n3 to n1 #21" or "fire n1
+    /// election".
     [[nodiscard]] std::string scenarioWordsOf(const session::ChoiceEntry& entry) const
     {
         const auto& choice = entry.choice;
@@ -178,7 +180,8 @@ private:
         }
     }
 
-    /// Lists what else can happen to a message, or the nodes to which a request can go.
+    /// Adds the "More…" list: the other actions on a message, or the nodes that a request can be
+    /// sent to.
     void addOtherActs(const session::ChoiceEntry& entry)
     {
         using namespace faults::actions;

@@ -1,4 +1,4 @@
-/// What a reader can do to the run of a playable page, and what has happened in it.
+/// Builds the UI blocks for free play: the reader's actions on the run, and the run's episodes.
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/incidents/incident_text.h"
@@ -55,7 +55,8 @@ public:
     }
 
 private:
-    /// Both have a fixed height, so that the buttons below them stay in their places.
+    /// Adds the cluster's status and the newest episode. Both blocks have a fixed height, so that
+    /// the buttons below them do not move.
     void addPresent()
     {
         if (!m_page.showsEpisodes()) {
@@ -123,7 +124,8 @@ private:
         m_blocks.push_back(std::move(figures));
     }
 
-    /// The keyboard's way to a node, and the only one while the stage has no cards.
+    /// Adds a button for each node. The buttons let keyboard users select a node, and are the only
+    /// way to select one while the stage shows no node cards.
     void addNodes()
     {
         for (const auto& member : m_about.members) {
@@ -146,7 +148,8 @@ private:
         }
         UiBlock samples{.kind = "list", .text = m_page.pageText("Send a request…"), .input = "act"};
         for (const auto& sample : render::requestSamplesOf(m_about)) {
-            // A sample can name a spare node that this run lacks.
+            // Skip invalid samples. For example, a sample can name a spare node that this run
+            // lacks.
             if (auto line = render::requestLineOf(m_about, *m_state, sample);
                 m_session.view().current()->normalizeAct(line)) {
                 samples.options.emplace_back(std::move(line), sample);
@@ -222,7 +225,8 @@ private:
         const auto text = textOf(incident, m_about, words);
         addHeadline(incident.begins, titleOf(text), text.tone, incident.event, text.summary);
         for (std::size_t i = 0; i < text.lines.size(); ++i) {
-            // A page has no link that unfolds the events.
+            // Show the lines as if the incident were unfolded, because a page has no link to unfold
+            // it.
             if (text.lines[i].isVisible(true)) {
                 m_blocks.push_back({"episode step", text.lines[i].time + "  " + text.lines[i].text,
                                     fmt::format("show {}", incident.lines[i].event.value)});

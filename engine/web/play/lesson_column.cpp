@@ -1,4 +1,4 @@
-/// A lesson's column as the blocks of a playable page.
+/// Converts a lesson's sidebar to the UI blocks of a playable page.
 #include "engine/lessons/sidebar.h"
 #include "engine/web/play/page_state.h"
 
@@ -11,7 +11,7 @@ namespace {
 
 using Phase = lessons::LessonMachine::Phase;
 
-/// By lessons::Entry::Kind.
+/// The CSS class of each entry, indexed by lessons::SidebarEntry::Kind.
 constexpr std::array classesOfEntries{"earlier", "answer", "wrong", "standing", "text",
                                       "choice",  "button", "link",  "heading",  "item",
                                       "note",    "wrong",  "note",  "note"};
@@ -45,7 +45,9 @@ void addFigures(UiBlocks& blocks, const lessons::ComparedChoices& compared)
 lessons::SidebarContext hostOf(const PageState& page)
 {
     lessons::SidebarContext host{page.stage.vocabulary()};
-    host.plays = true; // a text that changed at each pause would move the tools below it
+    // Always claim to be playing, because a text that changed at each pause would move the tools
+    // below it.
+    host.plays = true;
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.translations.translate(text));
     }
@@ -53,7 +55,8 @@ lessons::SidebarContext hostOf(const PageState& page)
         page.mistake ? &page.session->runInfo().card.mistakes.at(*page.mistake) : nullptr;
     if (page.isStepping()) { // The list of choices shows how to act.
         host.plays = false;
-    } else if (page.machine().attempt().task) { // it names no act, because the task may forbid it
+    } else if (page.machine().attempt().task) {
+        // This text names no specific action, because the task may forbid that action.
         host.howToAct = page.pageText("Choose a node or a link to see what you can do to it.");
     } else if (page.isFreePlay() && !page.session->view().canUndo) {
         host.howToAct = page.pageText("Choose a node to crash it, or a link to cut it. Drag a line "
@@ -93,7 +96,8 @@ UiBlocks steppingFooterOf(const PageState& page)
     return keys;
 }
 
-/// Those that the lesson's text suggests, unless its run already makes one.
+/// Adds the injected bugs that the lesson's text mentions, except a bug that the lesson's run
+/// already has.
 void addMistakes(UiBlocks& blocks, const PageState& page)
 {
     const auto& known = page.session->runInfo().card.mistakes;
@@ -172,12 +176,14 @@ UiBlocks offersOf(const PageState& page)
     if (page.review) {
         return {};
     }
-    // Free play needs the room for its tools. Back leads to the offers again.
+    // Hide the offers in free play, whose tools need the space. The Back button shows the offers
+    // again.
     if (page.isFreePlay() && page.choices.showsEverything && !trial.task && !trial.comparison
         && trial.mode == lessons::AttemptState::Mode::FreePlay && !page.mistake) {
         return {};
     }
-    // The column is read from the top, so the controls, which appear first, stand there.
+    // Put the controls first. They appear earliest in a lesson, and the column is read from the
+    // top.
     auto groups = offersOf(page.machine(), page.stage.vocabulary());
     std::ranges::stable_sort(groups, std::greater(),
                              [](const auto& each) { return std::min(each.kind, Kind::Switch); });

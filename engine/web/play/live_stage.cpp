@@ -25,10 +25,11 @@ constexpr std::array namesOfPictures{"Nodes", "Data", "Messages", "Metrics"};
 constexpr Duration fallTime = milliseconds(700);
 constexpr Duration glideTime = milliseconds(250);
 constexpr Duration betweenSlowPictures = milliseconds(120);
-/// A busy timeline costs ten times as much as the nodes.
+/// The timeline is redrawn less often, because a busy timeline costs ten times as much as the
+/// nodes.
 constexpr Duration betweenFreeTimelines = milliseconds(400);
 constexpr Duration betweenReducedFrames = milliseconds(1000);
-constexpr double tabsHeight = 36; ///< play.css has the same
+constexpr double tabsHeight = 36; ///< must match play.css
 constexpr double touchSlack = 9;
 
 bool isSameRect(const Rect& a, const Rect& b)
@@ -59,7 +60,8 @@ void LiveStage::syncWithSession(const PageSession& session, const ViewOptions& c
     }
 }
 
-/// Manual stepping shows the steps after the cursor too, or at the end the choices.
+/// Updates the range of the sequence diagram. In manual stepping, the diagram also shows the steps
+/// after the cursor, or the pending choices if the cursor is at the end.
 void LiveStage::updateDiagramView(const PageSession& session, const session::StepperState& stepper)
 {
     const auto cursor = session.cursor();
@@ -88,7 +90,7 @@ bool LiveStage::isOnDiagram(render::Point point) const
 void LiveStage::scrollDiagram(double pixels)
 {
     if (const auto& axis = m_diagramScale.steps) {
-        // The last position may be the present, which is no event.
+        // Anchor the view before the last position, which may be the current time and not an event.
         const auto& middle =
             axis->positionAt(std::min(m_diagramScale.width / 2, axis->positions.back().x - 1));
         m_diagramView.anchor = std::max(middle.event, EventId(1));
@@ -137,7 +139,8 @@ render::Drawing LiveStage::figureOf(Picture which, const PageSession& session) c
     return whole.value_or(pictureState(which).drawing);
 }
 
-/// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
+/// Returns the rectangle of each picture. A large stage shows all pictures that the lesson asks
+/// for, and a small stage shows only one or two.
 std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
                                               const ViewOptions& choices, bool isStepping)
 {
@@ -155,7 +158,7 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
     } else if (choices.tab && std::ranges::count(m_tabs, *choices.tab) > 0) {
         requested = {*choices.tab};
     } else {
-        // In manual stepping, the diagram takes the board's place.
+        // In manual stepping, the sequence diagram replaces the board.
         requested = {requested[0], isStepping ? requested.back() : requested[1]};
     }
     const auto has = [&](Picture each) { return std::ranges::count(requested, each) > 0; };
@@ -164,7 +167,8 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
     const double needed = band + (sharesHeight || (isNarrow && requested.size() > 1) ? 420 : 300);
     const double room = choices.height - (m_tabs.empty() ? 0 : tabsHeight);
 
-    // A narrow timeline drops the earlier messages, of which a lesson's text may speak.
+    // Scale the timeline down if it is the only picture. A narrow timeline would drop earlier
+    // messages, which the lesson's text may refer to.
     const bool tellsByTimeline = staged.hasSinglePicture() && staged.timelinePicture;
     m_scale =
         std::clamp(std::min(room / needed, tellsByTimeline ? choices.width / 560 : 1), 0.5, 1.0);
@@ -236,7 +240,8 @@ void LiveStage::redraw(Picture which, const Scene& scene, const ViewOptions& cho
     }
 }
 
-/// The drawing with what lies above it for a moment.
+/// Returns the picture's drawing with temporary effects, such as a board's transition or a dragged
+/// line.
 render::Drawing LiveStage::painted(Picture which, const ViewOptions& choices) const
 {
     const auto& own = pictureState(which).drawing;
@@ -361,7 +366,8 @@ std::string LiveStage::draw(const PageSession& session, const session::StepperSt
         } else if (!isBoard || !wasGliding) {
             continue;
         }
-        // A description that changes in each frame is of no use, so it waits until the run stands.
+        // Add the description only while the run is paused, because a description that changes in
+        // each frame is useless.
         auto label = nameOf(which);
         if (stands && place.height > 0) {
             label += ": "
@@ -394,7 +400,7 @@ render::HitTarget LiveStage::subjectAt(render::Point point) const
             || !Rect{0, 0, each.rect.width, each.rect.height}.contains(inside)) {
             continue;
         }
-        // A finger that is on a card means the card, also where a message passes.
+        // A tap on a node's card selects the node, even if a message is passing over the card.
         for (const auto& [node, card] : m_cards.nodes) {
             if (which == Picture::Nodes && card.contains(inside)) {
                 return {.kind = render::HitTarget::Kind::Node, .node = node};

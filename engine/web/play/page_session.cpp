@@ -19,7 +19,7 @@ using std::chrono::milliseconds;
 constexpr std::size_t maxPageBranches = 200;
 constexpr std::chrono::seconds longestWork(20);
 
-/// While a run plays, its task is judged this often.
+/// The interval at which the task is checked during playback.
 constexpr Duration betweenJobs = milliseconds(200);
 
 Progress cancelledAfter(Duration time)
@@ -37,7 +37,7 @@ std::string tookTooLong()
                        trace::durationText(longestWork));
 }
 
-/// Refuses a branch before it runs.
+/// Checks, without running the branch, that it has the page's protocol and is not too long.
 Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_view protocol)
 {
     const auto parsed = scenario::parser::parseScenario(branch.scenario);
@@ -57,7 +57,8 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
             last = std::max(last, line.when->event);
         }
     }
-    // A run stops at the end of the slice in which it reaches the limit.
+    // Allow 10 % more events, because a run stops only at the end of the time slice in which it
+    // reaches the limit.
     if (last.value > maxPageEvents + maxPageEvents / 10) {
         return fail(fmt::format("expected a run of at most {} events, found {}",
                                 render::withThousandsSeparators(maxPageEvents),
@@ -91,7 +92,7 @@ Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol
 
 Result<lessons::Grades> gradeInPage(const scenario::parser::PlanPtr& lesson, std::string_view text)
 {
-    const auto work = cancelledAfter(2 * longestWork); // it runs each attempt twice
+    const auto work = cancelledAfter(2 * longestWork); // Grading runs each attempt twice.
     const auto fits = checkSessionOfPage(text, lesson->scenario.cluster.protocol);
     auto grades = fits ? lessons::grade(lesson, text, {}, work) : fits.error();
     return !grades && work.cancelled() ? fail(tookTooLong()) : grades;
@@ -121,7 +122,8 @@ PageSession::PageSession(session::RestoredTree tree)
     m_machine.setRepeats(true);
     m_machine.setPlaysPuzzles(true);
     m_machine.open(m_view->snapshot);
-    // Nobody tells the rest of a saved lesson, so its questions must not stop the run.
+    // A saved lesson is not narrated any further. So turn its remaining lines off, or its questions
+    // would stop the run.
     m_core.followScript(branch().events == 0 || !m_machine.hasTexts());
 }
 
@@ -188,7 +190,7 @@ void PageSession::execute(const lessons::LessonCommand& command)
     }
 }
 
-/// Lets the engine finish what a command has begun. The run must not be playing.
+/// Runs the engine until the current command's work is done. The run must not be playing.
 void PageSession::finishCommand()
 {
     m_core.endCommand();
@@ -276,7 +278,7 @@ void PageSession::advance(Duration time)
     }
     report();
     if (m_plays && m_cursor.followsEnd && (!m_view->snapshot.running || checkEventLimit())) {
-        // The end of a scenario's lines is no reason to stop.
+        // Keep playing if the run has stopped only because the scenario's lines have ended.
         const bool goesOn = m_view->snapshot.status.kind == session::Status::Kind::Over;
         goesOn ? startPlayback() : pause();
     }
@@ -349,7 +351,8 @@ session::BranchPoint PageSession::branchPoint() const
 
 bool PageSession::canAct(const std::string& line) const
 {
-    // In the past, only the act itself tells whether it is possible.
+    // If the cursor is in the past, check only that the line is valid. Whether the action is
+    // possible there shows only when it is applied.
     const auto view = m_view->current();
     return (!m_allowed || m_allowed->allows(line))
         && (cursor().event.value < branch().events ? view->normalizeAct(line).has_value()
@@ -424,7 +427,8 @@ void PageSession::jumpTo(std::size_t stop)
     m_machine.setAnimated(false);
     m_machine.startOrResume();
     runPendingCommands();
-    if (m_machine.isOnLessonPath()) { // A puzzle may have begun by itself.
+    // The lesson may already be suspended, because a puzzle starts automatically.
+    if (m_machine.isOnLessonPath()) {
         m_machine.goTo(std::min(stop, m_machine.outline().stops().size() - 1));
         runPendingCommands();
     }
@@ -436,7 +440,8 @@ void PageSession::jumpTo(std::size_t stop)
     }
     m_machine.setAnimated(m_moves);
     if (m_machine.phase() == Phase::Reading) {
-        m_machine.goTo(m_machine.stopIndex()); // now its movement repeats
+        // Enter the stop again, so that its animation repeats.
+        m_machine.goTo(m_machine.stopIndex());
         runPendingCommands();
     }
 }
@@ -546,8 +551,8 @@ void PageSession::act(const std::vector<std::string>& lines, const render::Vocab
     }
     m_core.actTogether(acts, here.event, here.followsEnd && !m_limit);
     m_core.endCommand();
-    // Only a view tells whether the act was done, and the machine must know that before it sees
-    // one.
+    // Take a view first, because only the view tells whether the action succeeded. The machine must
+    // learn of the action before report() passes it the next view.
     const auto problem = m_core.takeView()->snapshot.problem;
     m_core.endCommand();
     if (problem.empty()) {

@@ -59,7 +59,8 @@ std::string messageDescription(const trace::Trace& trace, EventId id,
                        render::labelOf(trace, id, vocabulary).text);
 }
 
-/// Texts belong together if they stand for the same node, or else on the same line.
+/// Returns the drawing's texts in groups. Texts are grouped by their node, and texts without a node
+/// by their line.
 std::vector<std::string> textsByPart(const render::Drawing& drawing)
 {
     std::vector<std::pair<std::int64_t, std::string>> parts;

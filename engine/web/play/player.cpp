@@ -20,9 +20,10 @@ using lessons::LessonMachine;
 using render::HitTarget;
 using std::chrono::milliseconds;
 
-/// While a run moves, the texts and buttons follow it this often.
+/// The interval at which texts and buttons are updated during playback.
 constexpr Duration betweenColumns = milliseconds(250);
-/// A tab in the background gets no frames. The lesson goes on from where it was.
+/// The max time that one frame may advance. A background tab gets no frames, so this limit lets the
+/// lesson continue where it was when the tab becomes visible again.
 constexpr Duration longestFrame = milliseconds(250);
 constexpr double largestStage = 8192;
 
@@ -69,7 +70,8 @@ std::vector<std::string> textsOf(const boost::json::array& list)
     return texts;
 }
 
-/// Each field is a list of its label, the index of its first option, and its options.
+/// Reads the playground's variants. Each field is a JSON array of its label, the index of its
+/// initial option, and its options.
 PlaygroundVariants readVariants(const boost::json::object& opening)
 {
     PlaygroundVariants variants{{}, textsOf(listAt(opening, "variants"))};
@@ -123,7 +125,8 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     return {};
 }
 
-/// A run from a link or a file has no place in the lesson, so the lesson begins again.
+/// Returns to the lesson. A run from a link or a file has no position in the lesson, so the lesson
+/// then restarts.
 void Player::Page::returnToLesson()
 {
     if ((!machine().isNarrating() && isLesson()) || (!m_isOwn && machine().attempt().task)) {
@@ -245,7 +248,8 @@ bool Player::Page::handleRunInput(std::string_view verb, const Arguments& argume
     return true;
 }
 
-/// An open question hides what decides it, and a menu would tell that.
+/// Selects a node, link or message. Nothing can be selected while a question is open, because the
+/// selection's menu would reveal the answer.
 void Player::Page::select(const HitTarget& target)
 {
     const bool isNode =
@@ -255,7 +259,8 @@ void Player::Page::select(const HitTarget& target)
     choices.selected = isNode ? selected.node : NodeId{};
 }
 
-/// A tap on a choice in the diagram selects the choice, and a second tap takes it.
+/// Handles a tap on the stage. The first tap on a choice in the diagram selects the choice, and a
+/// second tap executes it.
 void Player::Page::tap(render::Point point)
 {
     m_tapped = point;
@@ -353,7 +358,8 @@ void Player::Page::press(std::string_view key)
 void Player::Page::handleInput(std::string_view verb, const Arguments& arguments)
 {
     m_hasInput = true;
-    // During a task, the address names the lesson's end, or a puzzle's last text.
+    // Ignore the step from the page's URL when a task has just been restored. During a task, the
+    // URL names the lesson's end or a puzzle's last text.
     if (std::exchange(m_followsWork, verb == "work") && verb == "step" && machine().attempt().task
         && (session->isInPuzzle() || std::cmp_greater(arguments.number(0).value_or(0), m_stops))) {
         return;
@@ -382,7 +388,8 @@ void Player::Page::handleInput(std::string_view verb, const Arguments& arguments
         if (!handleLessonInput(verb, arguments) && !handleStorageInput(verb, arguments)) {
             const auto input =
                 fmt::format("{}{}{}", verb, arguments.text.empty() ? "" : " ", arguments.text);
-            if (verb == "takeNextChoice" && isStepping()) { // The hint is about the end of the run.
+            // The hint applies to the end of the run.
+            if (verb == "takeNextChoice" && isStepping()) {
                 session->seek(session->end().event);
             }
             act(handleSidebarInput(session->machine(), input));
@@ -394,7 +401,7 @@ void Player::Page::handleInput(std::string_view verb, const Arguments& arguments
     }
 }
 
-/// Follows the run's loads and episodes up to what is shown.
+/// Updates the loads and episodes up to the last visible event.
 void Player::Page::readRun()
 {
     const auto& shown = session->branch();
@@ -421,7 +428,7 @@ std::string Player::Page::clockText() const
 {
     const auto skipped = machine().skippedIdleTime();
     const auto now = session->cursor().instant.time_since_epoch();
-    // A step may be a millisecond long.
+    // Show milliseconds in free play, because a step may take only one millisecond.
     const bool isExact = isFreePlay() && now >= std::chrono::seconds(1);
     return skipped ? translations.pageTexts(trace::durationText(*skipped) + " later")
         : isExact  ? trace::secondsText(now, 3)
@@ -481,7 +488,7 @@ std::string Player::Page::frame(Duration passed)
         choices.tab = LiveStage::Picture::Nodes;
         m_moves ? session->play() : session->runFor(milliseconds(500));
     }
-    // What an input has changed is shown before slow work begins.
+    // Draw the effect of an input first, and leave slow work for the next frame.
     if (!m_hasInput || session->isPlaying()) {
         session->advance(passed);
     }
@@ -495,14 +502,15 @@ std::string Player::Page::frame(Duration passed)
     if (machine().isAwaitingAnswer()) {
         select({});
     }
-    // A new text may speak of a picture that the chosen tab hides.
+    // Reset the tab at each new text, because the text may refer to a picture that the tab hides.
     if (machine().isOnLessonPath()
         && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
         choices.tab.reset();
     }
     updateStepper();
     const bool hasWarning = !m_hasInput && stepper.previewNextChoice(stage.vocabulary());
-    // While a run plays, the machine reports a change at each event.
+    // Changes during playback are not urgent, because the machine then reports a change at every
+    // event.
     const bool isUrgent = (session->takeChanged() && !session->isPlaying()) || m_hasInput;
     m_hasInput = false;
     m_sinceColumn += passed;

@@ -1,4 +1,5 @@
-/// The inputs of manual stepping, and of a solved puzzle's review.
+/// The part of the player that handles input for manual stepping and for the review of a solved
+/// puzzle.
 #include "engine/core/ascii.h"
 #include "engine/web/play/player_page.h"
 
@@ -12,7 +13,8 @@ void Player::Page::updateStepper()
     stepper.update(*session, stage.vocabulary());
 }
 
-/// In the past, the choice that was made there begins no branch.
+/// Executes a stepping command. If the cursor is in the past and the reader takes the recorded
+/// choice, only the cursor moves, and no branch is created.
 void Player::Page::execute(StepCommand command)
 {
     if (command == StepCommand::Take && stepper.state.list().recorded == stepper.state.selected()) {
@@ -121,7 +123,8 @@ void Player::Page::showFinding(std::size_t index)
     shown.moment = shown.texts.findings.at(index).moment;
 }
 
-/// While a review is shown, the run behind it takes no input, unless another run replaces it.
+/// Handles input for a puzzle's review, and returns true if the input was consumed. While a review
+/// is shown, the run behind it gets no input, except input that replaces the run.
 bool Player::Page::handleReviewInput(std::string_view verb, const Arguments& arguments)
 {
     if (!review) {

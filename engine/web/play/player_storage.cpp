@@ -1,4 +1,4 @@
-/// The runs that a page begins, keeps, saves and opens.
+/// The part of the player that starts, stores, saves and opens runs.
 #include "engine/core/ascii.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/screen_figure.h"
@@ -24,7 +24,7 @@ std::string_view firstLineOf(std::string_view text)
 
 } // namespace
 
-/// Replaces the session by that of a scenario or a saved session.
+/// Replaces the session with a new one, from the text of a scenario or of a saved session.
 Result<void> Player::Page::begin(const std::string& text)
 {
     auto tree = restoreForPage(text, lesson.cluster.protocol);
@@ -57,7 +57,8 @@ void Player::Page::restart()
     }
 }
 
-/// Manual stepping stays on. A variant then begins without its first request, as in *New run*.
+/// Restarts the playground, and keeps manual stepping on. With manual stepping, a variant starts
+/// without its first request, as in the window's *New run* dialog.
 void Player::Page::restartPlayground()
 {
     const auto stepping = session->stopRules().stepping;
@@ -89,7 +90,8 @@ void Player::Page::chooseVariant(std::size_t field, std::size_t option)
     }
 }
 
-/// Begins the lesson with what the grader finds in the student's work.
+/// Starts the lesson, and restores the answers and solved tasks that the grader finds in the
+/// student's saved `work`.
 void Player::Page::resume(const std::string& work, std::string_view attempt)
 {
     const auto plan = scenario::parser::preparePlan(lesson).value();
@@ -98,7 +100,8 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
         grades ? begin(restartedSession(*plan, work, *grades, !attempt.empty())) : grades.error();
     if (begun) {
         session->machine().restoreFromGrades(*grades);
-        session->takeProblem(); // an attempt from an older lesson replays differently
+        // Ignore the error if an attempt from an older version of the lesson replays differently.
+        session->takeProblem();
         m_isOwn = true;
         if (!attempt.empty() && !work.empty()) {
             m_stops = resumeAttempt(*session, attempt);
@@ -112,7 +115,8 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
     }
 }
 
-/// Gives the session to the browser after each achievement, and each input to an attempt.
+/// Passes the session to the browser's storage whenever the reader's progress or current attempt
+/// has changed.
 void Player::Page::keepWork()
 {
     const bool isOpen = machine().attempt().status.state == lessons::TaskStatus::State::Open;
@@ -124,8 +128,9 @@ void Player::Page::keepWork()
     }
 }
 
-/// Shows a link's attempt with its goal and verdict. The task is that of the page's lesson if the
-/// run is one of this lesson, because a link has no solutions. Otherwise the link has the task.
+/// Shows the attempt in a link, with its goal and verdict. If the run belongs to the page's lesson,
+/// takes the task from that lesson, because a link contains no solutions. Otherwise takes the task
+/// from the link.
 bool Player::Page::openAttempt(const RunLink& link)
 {
     const auto task = Arguments{link.attemptLine}.number(2).value_or(-1);
@@ -176,7 +181,8 @@ void Player::Page::openRun(std::string_view text, bool isLink)
         lesson = *std::exchange(m_ownLesson, {});
     }
     if (isLink && !link.attemptLine.empty() && difference.empty() && !openAttempt(link)) {
-        std::ignore = begin(link.session); // It has opened before.
+        // This cannot fail, because the same session was opened above.
+        std::ignore = begin(link.session);
     }
     session->takeProblem();
     if (const auto mode = session::readSelection(link.session); mode.stepsManually) {
@@ -185,7 +191,7 @@ void Player::Page::openRun(std::string_view text, bool isLink)
     }
     choices.tab = session->isStepping() ? std::nullopt : std::optional(LiveStage::Picture::Nodes);
     if (link.afterEvent > Duration::zero() && !session->isStepping()) {
-        // An event that is due at that very instant had not happened yet.
+        // Stop 1 ns early, because an event that is due at that exact instant had not happened yet.
         session->runFor(link.afterEvent - Duration(1));
     }
     notice = difference.empty()
@@ -255,7 +261,8 @@ void Player::Page::save()
         notice = pageText("This session exceeds the file size limit of 1 MiB.");
         return;
     }
-    // Free play, or an attempt at another task, may have solved a task too.
+    // Grade the session before saving it, because free play or an attempt at another task may also
+    // have solved a task.
     if (machine().isNarrating() && !machine().offers().tasks.empty()
         && progressOf(machine()) != "solved") {
         if (const auto grades = gradeInPage(scenario::parser::preparePlan(lesson).value(), text)) {

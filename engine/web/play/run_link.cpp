@@ -11,7 +11,8 @@
 namespace lightcone::web {
 namespace {
 
-/// The first line continues with RunLink::afterEvent in microseconds, and 1 if RunLink::isStaged.
+/// The start of a link's first line. The line continues with RunLink::afterEvent in microseconds,
+/// and then RunLink::isStaged as 1 or 0.
 constexpr std::string_view linkHead = "#: link ";
 
 } // namespace

@@ -1,4 +1,5 @@
-/// The menu of a playable page: the actions for what is selected, its fields, and its last rule.
+/// Builds the menu for the selected item of a playable page: its actions, its fields and the last
+/// rule that it followed.
 #include "engine/lessons/node_menu.h"
 #include "engine/render/algorithm/changes.h"
 #include "engine/render/algorithm/explanation.h"
@@ -137,7 +138,7 @@ private:
             }
         }
         addMore(more);
-        // The last step changes too fast while the run plays.
+        // Omit the node's last step during playback, because it changes too fast to read.
         if (m_session.isPlaying() || own->life != trace::Life::Up || !own->lastStep) {
             addFields(own->state);
             return;
@@ -184,12 +185,13 @@ private:
             > 0) {
             auto actions = actionsOf(faults::actions::MenuSection::Message,
                                      fmt::format("#{}", selected.event.value));
-            // Delivering and dropping come first, and get buttons.
+            // The first two actions, deliver and drop, get their own buttons.
             const auto others = actions.begin() + std::min<std::ptrdiff_t>(std::ssize(actions), 2);
             std::for_each(actions.begin(), others,
                           [this](const auto& each) { offer(each.label, each.line); });
             actions.erase(actions.begin(), others);
-            // A message can cover its link.
+            // Also offer to cut the link, because the message can cover the link and make it hard
+            // to select.
             if (const auto& send = m_trace[message]; !isClient(send.node) && !isClient(send.peer)) {
                 actions.push_back({fmt::format("cut {} {}", m_trace.about().nameOf(send.node),
                                                m_trace.about().nameOf(send.peer)),

@@ -9,7 +9,8 @@ namespace lightcone::web {
 
 namespace {
 
-/// Names from files and arguments must not lead out of a folder.
+/// Returns true if the name is safe to use in a path. This prevents path traversal through names
+/// from files and arguments.
 bool isPlainName(std::string_view name)
 {
     return std::ranges::all_of(

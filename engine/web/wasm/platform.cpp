@@ -1,4 +1,5 @@
-/// What the engine exports to a page's script, and what it needs instead of a system.
+/// The functions that the WebAssembly engine exports to a page's script, and the replacements for
+/// system functions that a browser lacks.
 #include "engine/modules/modules.h"
 #include "engine/session/native/memory_limit.h"
 #include "engine/session/runner/recording.h"
@@ -18,13 +19,14 @@ namespace {
 
 using namespace lightcone;
 
-constexpr std::uint64_t maxMemoryBytes = 1U << 30U; ///< as in CMakeLists.txt
+constexpr std::uint64_t maxMemoryBytes = 1U << 30U; ///< must match CMakeLists.txt
 
 std::string argument;
 std::string result;
 std::optional<web::Player> player;
 
-/// The script stops the engine after a result with a "failure".
+/// Runs `work`, and returns its JSON result. An error or exception becomes {"failure": …}, after
+/// which the page's script stops the engine.
 template <class Work>
 const char* guarded(Work work)
 {
@@ -48,7 +50,8 @@ Result<std::string> succeeded(std::string json)
 
 } // namespace
 
-// The script writes a text to the place that reserveArgument() returns. The others return JSON.
+// To pass a string, the script writes it to the buffer that reserveArgument() returns. The other
+// functions return JSON.
 extern "C" {
 
 EMSCRIPTEN_KEEPALIVE char* reserveArgument(std::size_t size)
@@ -83,7 +86,7 @@ EMSCRIPTEN_KEEPALIVE const char* nextFrame(int microseconds)
         [=] { return succeeded(player.value().frame(std::chrono::microseconds(microseconds))); });
 }
 
-/// Of the scenario's whole run, as `lightcone-cli run` prints it.
+/// Runs the scenario in `argument`, and returns the trace hash that `lightcone-cli run` prints.
 EMSCRIPTEN_KEEPALIVE const char* hashOfTrace()
 {
     return guarded([] {
@@ -125,7 +128,8 @@ extern constinit const std::span<const std::string_view> realSystems{};
 
 namespace web {
 
-/// strtod() also reads blanks, a plus and hexadecimal numbers, so it gets none of these.
+/// Parses a double like std::from_chars(). strtod() also accepts whitespace, a plus sign and
+/// hexadecimal numbers, so those are filtered out first.
 std::from_chars_result readDouble(const char* first, const char* last, double& value)
 {
     std::string text(first, last);

@@ -96,7 +96,14 @@ std::vector<Stall> StallTracker::stallsAt(Instant now, std::vector<Stall> shownB
     }
     for (auto& [reason, list] : assignments.byReason) {
         auto& latest = list.back();
-        latest.open = latest.open || (!latest.isShownByStates && now - latest.to <= slowAfter);
+        // The next request may stall too, unless the clients got their responses and then rested.
+        const auto& model = m_analysis->requests();
+        const bool isOver =
+            model.running().empty() && std::ranges::all_of(latest.requests, [&](auto number) {
+                return model.all()[number].outcome == requests::Outcome::Succeeded;
+            });
+        latest.open =
+            latest.open || (!latest.isShownByStates && !isOver && now - latest.to <= slowAfter);
         std::ranges::move(list, std::back_inserter(all));
     }
     std::ranges::stable_sort(all, {}, &Stall::from);

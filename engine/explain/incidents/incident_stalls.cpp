@@ -203,6 +203,10 @@ private:
             && std::ranges::all_of(stall.cause.faults, [&](EventId fault) {
                                        return m_facts.conditions().isActiveAt(fault, stall.to);
                                    });
+        if (group.haveClientsMovedOn && group.endedBy
+            && m_incident.lines[*group.endedBy].at > stall.to) {
+            group.endedBy.reset(); // The clients no longer waited when the repair came.
+        }
     }
 
     /// Returns true if the line can be what ended the stall. A repair counts even long before the

@@ -48,6 +48,16 @@ TEST_F(CliTest, EachHelpHasAnExampleAndThoseOfLessonsRun)
     EXPECT_GE(runs, 15);
 }
 
+TEST_F(CliTest, AStallIsOverWhenItsRequestsHaveSucceeded)
+{
+    EXPECT_THAT(cli("explain the_leader_crashes").out,
+                HasSubstr("No response from n1 for 220 ms · "));
+    // n1 restarts 30 ms after the client has left it.
+    EXPECT_THAT(cli("explain the_leader_crashes").out,
+                HasSubstr("It ended when the clients used other nodes."));
+    EXPECT_THAT(cli("explain the_leader_crashes --until 450ms").out, HasSubstr(" so far"));
+}
+
 TEST_F(CliTest, UntilEndsTheRangeOfStatsExplainAndExport)
 {
     for (const std::string verb : {"stats", "explain"}) {

@@ -397,13 +397,12 @@ private:
         }
         const double behind = (sight.width / 2 + 26) / sight.wire.length();
         const bool quiet = m_highlights.isActive() && !isEmphasised(*sight.flight);
-        // The arrowhead stands just outside the label or the dot.
+        // The arrowhead stands just outside the label or the dot, but never on the receiver's card.
         const auto ahead = sight.wire.direction();
         const double height = sight.textItem.text.empty() ? sight.width : pillHeight;
-        const double reach = 10
-            + std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
-                       height / std::max(0.01, std::abs(ahead.y)))
-                / 2;
+        const double across = std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
+                                       height / std::max(0.01, std::abs(ahead.y)));
+        const double reach = std::min(10 + across / 2, (1 - sight.share) * sight.wire.length());
         add(sight,
             LineItem{sight.at,
                      {sight.at.x + ahead.x * reach, sight.at.y + ahead.y * reach},

@@ -172,6 +172,30 @@ TEST(TopologyHighlight, ALinkIsHighlightedInEitherDirection)
     EXPECT_TRUE(highlighted);
 }
 
+TEST(Topology, NoArrowheadOfAMessageStandsOnACard)
+{
+    int arrows = 0;
+    for (const double width : {450, 600, 1000}) {
+        auto options = shown();
+        options.width = width;
+        options.now = Instant(460ms); // All messages are about to arrive.
+        const auto drawing = drawn(options);
+        for (const auto& item : drawing.items) {
+            const auto* head = std::get_if<LineItem>(&item.shape);
+            if (head == nullptr || !head->arrow || item.hitTarget.kind != HitTarget::Kind::Flight) {
+                continue;
+            }
+            ++arrows;
+            EXPECT_TRUE(std::ranges::none_of(drawing.items, [&](const DrawingItem& other) {
+                const auto* card = std::get_if<RectItem>(&other.shape);
+                return card != nullptr && other.hitTarget.kind == HitTarget::Kind::Node
+                    && card->rect.grown(-2).contains(head->to);
+            })) << width;
+        }
+    }
+    EXPECT_GT(arrows, 0);
+}
+
 TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotRevealIt)
 {
     auto options = shown();

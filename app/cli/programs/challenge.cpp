@@ -82,7 +82,9 @@ std::string targetsText(const real::programs::ProgramSettings& settings,
     for (const auto& each :
          real::programs::targetOutcomesOf(*challenge, *run.trace, EventId(run.trace->size()))) {
         text += fmt::format("  {}: {}: {}\n", targetLabel(each.status),
-                            real::programs::targetDisplayText(each.target), each.measured);
+                            real::programs::targetDisplayText(each.target),
+                            each.violatedRule.empty() ? each.measured
+                                                      : "'" + each.violatedRule + "' is violated");
     }
     return text;
 }

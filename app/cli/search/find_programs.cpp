@@ -168,8 +168,8 @@ void checkShrinkOutput(const Options& given, const std::optional<std::string>& p
 
 void printShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
-    std::cout << fmt::format("violated: {}: {}\n  shrunk from {} to {}, in {}\n  {}\n", shrunk.rule,
-                             shrunk.text, shrunk.before.text(), shrunk.after.text(),
+    std::cout << fmt::format("'{}' is violated: {}\n  shrunk from {} to {}, in {}\n  {}\n",
+                             shrunk.rule, shrunk.text, shrunk.before.text(), shrunk.after.text(),
                              language::counted(shrunk.runs, "run"), shrunk.failureRateText());
     if (!shrunk.smallest) {
         std::cout << "  Shrinking was cut short, so a smaller run may exist.\n";

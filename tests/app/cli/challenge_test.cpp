@@ -52,10 +52,9 @@ TEST_F(ChallengeTest, AMissedTargetIsNamedAndFails)
         "challenge 3b --set nodes=2 --set loss=1 --set time=1s --set rate=50 --set settle=1ms -- "
         + sample("broadcast_once.py"));
     EXPECT_EQ(outcome.status, 1) << outcome.err;
-    EXPECT_THAT(
-        outcome.out,
-        testing::HasSubstr("(with modified settings)\n  missed: pass every check: broken: no "
-                           "value is lost\n"));
+    EXPECT_THAT(outcome.out,
+                testing::HasSubstr("(with modified settings)\n  missed: pass every check: 'no "
+                                   "value is lost' is violated\n"));
 }
 
 TEST_F(ChallengeTest, FollowsAValueThroughARecording)

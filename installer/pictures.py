@@ -30,13 +30,6 @@ at 31s restart n3
 at 58s isolate leader
 at 75s stop
 """
-TWO_FAULTS = """cluster raft nodes=5 seed=1 clients=60
-request campaign to n3
-load loop=open rate=30/s
-at 3s crash n3 for 6.5s
-at 6.5s partition {n1 n2 n3} {n4 n5} for 5.5s
-at 20s stop
-"""
 # Lessons, each with the index of the text at which its board is shown.
 BOARDS = {
     "paxos/backing_off": -1,
@@ -174,7 +167,7 @@ def seen_by() -> None:
     with window(scenario(DEPOSED_LEADER)):
         play_to_the_end()
         click(FIRST_NODE)
-        press("ctrl+shift+u", wait=2)
+        press("ctrl+shift+w", wait=2)
         shoot("seen-by")
 
 
@@ -327,49 +320,82 @@ def watched_etcd() -> None:
         shoot("log")
 
 
+class Camera:
+    """Records the screen. A screenshot lacks the pointer, so each frame gets a drawn one."""
+
+    ARROW = "0,0 0,24 6,18 10,28 14,26 10,17 18,17"
+
+    def __init__(self, pointer: tuple[int, int]) -> None:
+        self.pointer = pointer
+        self.frames: list[tuple[Path, tuple[int, int], bool, int]] = []
+
+    def record(self, centiseconds: int, is_click: bool = False) -> None:
+        path = Path(f"frame{len(self.frames)}.bmp")
+        call("import", "-window", "root", path)
+        self.frames.append((path, self.pointer, is_click, centiseconds))
+
+    def watch(self, seconds: float) -> None:
+        end = time.monotonic() + seconds
+        while time.monotonic() < end:
+            self.record(40)
+            time.sleep(0.3)
+
+    def click(self, place: tuple[int, int], hold: int = 90) -> None:
+        """Only the drawn pointer glides, so that nothing on its way reacts."""
+        screen, (x, y) = self.frames[-1][0], self.pointer
+        steps = 0 if place == self.pointer else 6
+        for step in range(1, steps + 1):
+            between = (x + (place[0] - x) * step // steps, y + (place[1] - y) * step // steps)
+            self.frames.append((screen, between, False, 6))
+        self.frames.append((screen, place, True, 30))
+        self.pointer = place
+        click(place, wait=0.7)
+        self.record(hold)
+
+    def save(self, path: Path) -> None:
+        words: list[object] = []
+        for screen, (x, y), is_click, centiseconds in self.frames:
+            ring = "fill none stroke #b45f06 stroke-width 3 circle 0,0 16,0" if is_click else ""
+            arrow = f"fill black stroke white stroke-width 1.5 polygon {self.ARROW}"
+            words += ["(", screen, "-draw", f"translate {x},{y} {ring} {arrow}",
+                      "-set", "delay", centiseconds, "+dither", "-remap", PICTURES / "happened.png",
+                      ")"]
+        call("convert", *words, "-layers", "optimize", path)
+
+
 def film() -> None:
-    """The README's moving picture: an election by hand, then two faults are dragged apart."""
-    frames = Path("frames")
-    frames.mkdir()
-
-    def record(count: int) -> None:
-        for _ in range(count):
-            call("import", "-window", "root", frames / f"{len(list(frames.iterdir())):03}.bmp")
-            time.sleep(0.15)
-
+    """The README's moving picture: an election by hand, a crash of the leader, and its card."""
     with window(scenario(STEPPED_RUN)):
         press("ctrl+h")
-        for _ in range(8):
-            record(3)
-            press("Return", wait=0.8)
-        record(4)
-    with window(scenario(TWO_FAULTS)):
-        play_to_the_end()
-        click(OVERVIEW)
-        x, y = SECOND_FAULT
-        point(x, y)
-        record(5)
-        call("xdotool", "mousedown", 1)
-        for step in range(1, 15):
-            point(x + 13 * step, y)
-            time.sleep(0.5)
-            record(1)
-        record(3)
-        call("xdotool", "mouseup", 1)
+        camera = Camera((640, 420))
+        camera.record(100)
+        for _ in range(4):
+            camera.click(TAKE_CHOICE, hold=130)
+        for control in (PLAY, TRAFFIC, SPEED, REAL_TIME, OVERVIEW):
+            camera.click(control, hold=40)
+        camera.watch(2)
+        camera.click(LEADER)
+        camera.click(CRASH)
+        camera.watch(2)
+        camera.click(PAUSE, hold=10)
         time.sleep(3)
-        record(1)
-    call("convert", "-delay", 30, *sorted(frames.iterdir()),
-         "(", "+clone", "-set", "delay", 300, ")",
-         "+dither", "-remap", PICTURES / "happened.png", "-layers", "optimize",
-         PICTURES / "crash.gif")
+        camera.record(700)
+    camera.save(PICTURES / "crash.gif")
 
 
 # Positions in a window of 1280 by 800 pixels. The list of episodes is scrolled to its end.
 FIRST_NODE = (560, 75)
 SHOW_MESSAGES = (102, 506)
 RERUN_WITHOUT_FAULT = (102, 533)
-SECOND_FAULT = (790, 737)
-OVERVIEW = (1012, 335)
+TAKE_CHOICE = (38, 262)
+PLAY = (130, 755)
+TRAFFIC = (82, 698)
+SPEED = (278, 740)
+REAL_TIME = (305, 531)
+LEADER = (450, 215)
+CRASH = (365, 170)
+PAUSE = (130, 738)
+OVERVIEW = (1012, 293)
 
 # In a picture of 1280 by 900 pixels, which has twice as many in each direction.
 BOARD = "960x680+1586+186"

@@ -50,9 +50,14 @@ PlaybackController::PlaybackController(theme::Cursor& cursor, RunView& run, QObj
 {
     m_replay.setTimerType(Qt::PreciseTimer);
     connect(&m_replay, &QTimer::timeout, this, &PlaybackController::tick);
-    connect(&run, &RunView::opened, this, [this] {
+    const session::Session* shownSession = nullptr;
+    connect(&run, &RunView::opened, this, [this, shownSession]() mutable {
         m_replay.stop();
-        m_run.stepper().setActive(false);
+        // A lesson's switch opens another run in the same session, which keeps its mode.
+        const auto* session = m_run.isOpen() ? &m_run.session() : nullptr;
+        if (std::exchange(shownSession, session) != session) {
+            m_run.stepper().setActive(false);
+        }
         m_acted = false;
         m_pace = chosenPace();
         m_isProposed = false;

@@ -186,6 +186,9 @@ void LessonMachine::continueSkipping()
             const auto known = m_skip->to.answers.find(currentLine()->text);
             const bool fits =
                 known != m_skip->to.answers.end() && std::ranges::count(choices, known->second) > 0;
+            if (!fits && !m_firstAnswers.contains(currentStop()->line)) {
+                m_skippedQuestions.insert(currentStop()->line);
+            }
             answer(fits ? known->second : currentLine()->correctAnswer.value_or(choices.at(0)));
         } else {
             goForward();

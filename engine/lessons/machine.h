@@ -235,7 +235,10 @@ public:
     [[nodiscard]] bool isAwaitingAnswer() const;
     /// Returns the reader's newest answer to that line's question.
     [[nodiscard]] std::optional<std::string> latestAnswer(std::size_t line) const;
-    [[nodiscard]] QuizScore score() const { return scoreOf(lines(), m_firstAnswers); }
+    [[nodiscard]] QuizScore score() const
+    {
+        return scoreOf(lines(), m_firstAnswers, m_skippedQuestions);
+    }
     [[nodiscard]] const Answers& firstAnswers() const { return m_firstAnswers; }
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
@@ -420,6 +423,7 @@ private:
     std::optional<SkipTarget> m_skip;
     std::optional<std::size_t> m_asked; ///< the line whose question is asked again
     Answers m_firstAnswers; ///< on any branch
+    std::set<std::size_t> m_skippedQuestions; ///< the lines that a skip has answered for the reader
     Answers m_repeatedAnswers;
     bool m_starting = false; ///< true if the nodes were asked to start
     EventId m_stepped{}; ///< the run's last event when the nodes were asked to start

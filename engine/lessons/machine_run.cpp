@@ -93,6 +93,7 @@ void LessonMachine::open(const session::Snapshot& snapshot)
     m_limit.reset();
     m_waits = false;
     m_firstAnswers.clear();
+    m_skippedQuestions.clear();
     m_solved.clear();
     m_cursor = {};
     m_snapshot = snapshot;
@@ -123,6 +124,7 @@ void LessonMachine::forgetResumePoint()
         lesson.text = text;
         m_lesson = std::make_shared<scenario::parser::Scenario>(std::move(lesson));
         m_firstAnswers.clear();
+        m_skippedQuestions.clear();
         m_solved.clear();
     }
     resetAttempt();

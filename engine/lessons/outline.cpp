@@ -47,12 +47,13 @@ std::size_t LessonOutline::textIndexOf(const StopPoint& stop) const
     return static_cast<std::size_t>(std::ranges::find(m_texts, stop.line) - m_texts.begin());
 }
 
-QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
+QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers,
+                  const std::set<std::size_t>& skipped)
 {
     QuizScore score;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& line = lines[i];
-        if (!line.isDecidedByEvent || !line.userAnswer || !line.decidedAt) {
+        if (!line.isDecidedByEvent || !line.userAnswer || !line.decidedAt || skipped.contains(i)) {
             continue;
         }
         const auto again = answers.find(i);

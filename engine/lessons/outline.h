@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -72,7 +73,9 @@ private:
     std::size_t m_ahead = 0;
 };
 
-QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
+/// Counts the answers, except those to the questions at the `skipped` lines.
+QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers,
+                  const std::set<std::size_t>& skipped = {});
 
 /// Estimates how long autoplay takes for the texts after the first `reported` texts.
 Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines,

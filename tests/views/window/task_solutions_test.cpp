@@ -225,6 +225,21 @@ TEST_F(ManualTask, TheLargeButtonsTakeAndUndoChoices)
     EXPECT_EQ(machine().attempt().task, 0U);
 }
 
+TEST_F(ManualTask, ASwitchKeepsManualSteppingAndSkippedQuestionsEarnNoScore)
+{
+    window().open(
+        q(LIGHTCONE_SOURCE_DIR "/resources/scenarios/incidents/a_leader_with_one_link.scenario"));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return machine().isNarrating(); }));
+    window().actions()["toEnd"]->trigger();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return machine().hasEnded(); }));
+    awaitRest();
+    EXPECT_THAT(visibleText(), testing::HasSubstr("Lesson complete."));
+    ASSERT_TRUE(clickButtonWith("Prevent the outage"));
+    awaitRest();
+    ASSERT_NO_FATAL_FAILURE(play("set checkQuorum=true", false));
+    EXPECT_TRUE(stepper().isActive());
+}
+
 INSTANTIATE_TEST_SUITE_P(Lessons, ShippedTask, testing::ValuesIn(lessonsWithTasks()),
                          [](const auto& info) {
                              return info.param.substr(info.param.find('/') + 1);

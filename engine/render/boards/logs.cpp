@@ -363,13 +363,15 @@ private:
                     {});
             } else if (column.folded) {
                 m_context.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
-                m_context.drawText({{rect.centre().x, rect.centre().y + 4},
-                                    "···",
-                                    ColorRole::Muted,
-                                    10.5,
-                                    Typeface::Ui,
-                                    Align::Centre},
-                                   rect.width);
+                if (m_context.measure.width("···", Typeface::Ui, 10.5) <= rect.width) {
+                    m_context.drawText({{rect.centre().x, rect.centre().y + 4},
+                                        "···",
+                                        ColorRole::Muted,
+                                        10.5,
+                                        Typeface::Ui,
+                                        Align::Centre},
+                                       rect.width);
+                }
             } else {
                 drawEntry(log, column.first, rect);
             }

@@ -74,7 +74,7 @@ void addMerging(std::vector<MergedCount>& counts, const MergedCount& next, doubl
 } // namespace
 
 void paintStep(Drawing& drawing, const DiagramStep& step, const PlacedStep& placed,
-               DiagramViewport view)
+               DiagramViewport view, const TextMeasure& measure)
 {
     auto rect = placed.rect;
     rect.x += view.offset;
@@ -100,10 +100,24 @@ void paintStep(Drawing& drawing, const DiagramStep& step, const PlacedStep& plac
                          {color, 1.1, dash, opacity},
                          true},
                 step.hitTarget, isDimmed);
+    const double middle = rect.y + rect.height / 2;
+    const auto addText = [&](TextItem text, double x, const HitTarget& target) {
+        text.at = {x, middle + text.at.y};
+        text.opacity = step.prominence == Prominence::Faint ? 0.45 : 1;
+        text.struck = text.struck || (step.hasLostWrite && text.face != Typeface::Data);
+        drawing.add(std::move(text), target, isDimmed);
+    };
     if (!isWhole) {
+        constexpr double padding = 4;
+        if (!placed.texts.empty()) {
+            const auto& first = placed.texts.front();
+            auto text = fitText(measure, first.item, box.width - 2 * padding);
+            if (text.text == first.item.text) {
+                addText(std::move(text), box.x + padding, first.hitTarget);
+            }
+        }
         return;
     }
-    const double middle = rect.y + rect.height / 2;
     if (step.icon || step.isTimer) {
         const auto iconColor = step.prominence == Prominence::Faint ? ColorRole::Faint
             : step.icon                                             ? step.color
@@ -115,11 +129,7 @@ void paintStep(Drawing& drawing, const DiagramStep& step, const PlacedStep& plac
                     step.hitTarget, isDimmed);
     }
     for (const auto& [relative, target] : placed.texts) {
-        auto text = relative;
-        text.at = {rect.x + text.at.x, middle + text.at.y};
-        text.opacity = step.prominence == Prominence::Faint ? 0.45 : 1;
-        text.struck = text.struck || (step.hasLostWrite && text.face != Typeface::Data);
-        drawing.add(std::move(text), target, isDimmed);
+        addText(relative, rect.x + relative.at.x, target);
     }
 }
 
@@ -190,7 +200,7 @@ void DiagramPainter::paintForeground(Drawing& drawing) const
     }
     for (std::size_t i = 0; i < m_diagram.steps.size(); ++i) {
         if (const auto& step = m_diagram.steps[i]; step.lane && showsLane(*step.lane)) {
-            paintStep(drawing, step, m_layout.steps[i], m_view);
+            paintStep(drawing, step, m_layout.steps[i], m_view, m_measure);
         }
     }
     paintChoices(drawing);

@@ -43,7 +43,8 @@ private:
 };
 
 /// Paints a step on a lane, with its rectangle moved by `offset`. A box that does not lie within
-/// [left, right] is cut off, and has no text.
-void paintStep(Drawing&, const DiagramStep&, const PlacedStep&, DiagramViewport);
+/// [left, right] is cut off, and keeps only its first text, if that fits.
+void paintStep(Drawing&, const DiagramStep&, const PlacedStep&, DiagramViewport,
+               const TextMeasure&);
 
 } // namespace lightcone::render

@@ -58,7 +58,11 @@ std::string shortForm(const std::string& text)
     for (const std::string_view mark : {", ", ": ", "，", "："}) {
         end = std::min(end, text.find(mark));
     }
-    return text.substr(0, end);
+    // A cut inside a list keeps the list's end: "transact [write a 1, …]".
+    const auto kept = text.substr(0, end);
+    const bool isInList =
+        end < text.size() && std::ranges::count(kept, '[') > std::ranges::count(kept, ']');
+    return isInList ? kept + ", …]" : kept;
 }
 
 std::string elideText(const TextMeasure& measure, const std::string& text, Typeface face,
@@ -72,7 +76,7 @@ std::string elideText(const TextMeasure& measure, const std::string& text, Typef
     };
     std::vector<std::size_t> ends;
     for (std::size_t end = 1; end <= text.size(); ++end) {
-        if (!continuesCharacter(end - 1) && !continuesCharacter(end)) {
+        if (!continuesCharacter(end)) {
             ends.push_back(end);
         }
     }

@@ -1,5 +1,7 @@
 #include "engine/render/timeline/minimap.h"
 
+#include "engine/render/drawing/fitting.h"
+
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -182,15 +184,8 @@ Drawing drawBranches(const std::vector<BranchLine>& lines, double width, double 
             const double at = std::clamp(x(cursor), left, left + room);
             drawing.add(EllipseItem{{at, own}, 4.5, 4.5, {ColorRole::Cursor}}, target);
         }
-        auto name = line.name;
-        while (name.size() > 4 && measure.width(name, Typeface::Ui, 10.5) > 200) {
-            name.pop_back();
-            while (!name.empty() && (static_cast<unsigned char>(name.back()) & 0xC0U) == 0x80U) {
-                name.pop_back();
-            }
-        }
         drawing.add(TextItem{{std::max(to, from) + 12, own + 3.8},
-                             name == line.name ? name : name + "…",
+                             elideText(measure, line.name, Typeface::Ui, 10.5, 200),
                              line.current ? ColorRole::Busy : ColorRole::Muted,
                              10.5},
                     target);

@@ -87,7 +87,8 @@ void drawBoxes(TimelineFrame& frame, const MessageDiagram& diagram)
             frame.namedEvents.insert(text.hitTarget.event);
         }
         frame.namedEvents.insert(messagesOf[i].begin(), messagesOf[i].end());
-        paintStep(frame.drawing, step, placed, {0, frame.scale.gutter, frame.scale.width});
+        paintStep(frame.drawing, step, placed, {0, frame.scale.gutter, frame.scale.width},
+                  frame.measure);
     }
 }
 

@@ -1,5 +1,6 @@
 // The exported message diagrams of textbook cases.
 
+#include "engine/render/diagram/diagram_painter.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "tests/engine/render/diagram_defects.h"
@@ -42,6 +43,22 @@ constexpr const char* stalledCommit =
 class TextbookDiagram : public testing::TestWithParam<TextbookCase>
 {
 };
+
+TEST(StepBox, KeepsItsTextWhileTheEdgeLeavesRoomForIt)
+{
+    const SvgMeasure measure;
+    DiagramStep step;
+    step.lane = 0;
+    step.texts.push_back({.text = "prepares 5"});
+    const auto placed = shapeOfStep(step, DiagramGeometry(), measure);
+    const auto textsWithEdgeAt = [&](double left) {
+        Drawing drawing;
+        paintStep(drawing, step, placed, {0, left, 500}, measure);
+        return allTexts(drawing);
+    };
+    EXPECT_THAT(textsWithEdgeAt(8), testing::ElementsAre("prepares 5"));
+    EXPECT_THAT(textsWithEdgeAt(placed.rect.width - 12), testing::IsEmpty());
+}
 
 TEST_P(TextbookDiagram, NamesItsRoundsAndStepsWithoutCrossings)
 {

@@ -620,6 +620,21 @@ TEST(Minimap, ShowsTheViewAndTheFaults)
     EXPECT_NEAR(static_cast<double>((scale.at(scale.x(Instant(7s))) - Instant(7s)).count()), 0, 2);
 }
 
+TEST(Branches, ALongNameIsCutBetweenCharacters)
+{
+    std::string name;
+    for (int i = 0; i < 60; ++i) {
+        name += "任";
+    }
+    const std::vector<BranchLine> lines{{1, 0, "main", Instant{}, Instant(100ms), false},
+                                        {2, 1, name, Instant(40ms), Instant(90ms), true}};
+    const auto drawing = drawBranches(lines, 1000, 78, Instant(60ms), "", sample::FixedMeasure());
+    EXPECT_TRUE(std::ranges::any_of(drawing.items, [](const DrawingItem& item) {
+        const auto* text = std::get_if<TextItem>(&item.shape);
+        return text != nullptr && text->text.ends_with("任…");
+    }));
+}
+
 TEST(Branches, StartAtTheirForks)
 {
     const std::vector<BranchLine> lines{{1, 0, "main", Instant{}, Instant(100ms), false},

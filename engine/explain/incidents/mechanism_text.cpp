@@ -301,11 +301,25 @@ private:
         return text;
     }
 
+    /// Also names the successor, if the clients have waited for a leader that was replaced.
+    [[nodiscard]] std::string movingOnText(const analysis::stalls::Stall& stall) const
+    {
+        using episodes::EpisodeType;
+        for (auto i = m_incident.lines.size(); i > 0; --i) {
+            const auto& line = m_incident.lines[i - 1];
+            if (line.episode.is(EpisodeType::Elected, EpisodeType::Failover) && line.at <= stall.to
+                && std::ranges::count(stall.awaited, line.episode.formerLeader) > 0) {
+                return format("It ended when the clients used other nodes, after {what}.",
+                              {{"what", eventClause(i - 1)}});
+            }
+        }
+        return format("It ended when the clients used other nodes.");
+    }
+
     [[nodiscard]] std::string endingOf(const IncidentStall& group) const
     {
         if (!group.endedBy) {
-            return group.haveClientsMovedOn ? format("It ended when the clients used other nodes.")
-                                            : "";
+            return group.haveClientsMovedOn ? movingOnText(group.stall) : "";
         }
         const auto delay = group.stall.to - m_incident.lines[*group.endedBy].at;
         return format(delay > m_incident.range.slowAfter ? "It ended {time} after {what}."

@@ -54,8 +54,10 @@ TEST_F(CliTest, AStallIsOverWhenItsRequestsHaveSucceeded)
                 HasSubstr("No response from n1 for 220 ms · "));
     // n1 restarts 30 ms after the client has left it.
     EXPECT_THAT(cli("explain the_leader_crashes").out,
-                HasSubstr("It ended when the clients used other nodes."));
-    EXPECT_THAT(cli("explain the_leader_crashes --until 450ms").out, HasSubstr(" so far"));
+                HasSubstr("It ended when the clients used other nodes, after n3 took over"));
+    put("waits.scenario",
+        "cluster raft nodes=3\nload rate=20/s\nrun 1s\ncrash n1\ncrash n2\nrun 1s\nstop\n");
+    EXPECT_THAT(cli("explain " + at("waits.scenario")).out, HasSubstr(" so far"));
 }
 
 TEST_F(CliTest, UntilEndsTheRangeOfStatsExplainAndExport)

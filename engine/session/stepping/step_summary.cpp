@@ -117,8 +117,9 @@ std::string openRoundAt(const trace::Trace& trace, EventId at, const render::Voc
         if (const auto& round = messages.rounds()[i - 1]; round.begin == begin.front()) {
             const auto title =
                 render::roundTitleOf(trace, round, messages.firstRequestOf(i - 1), vocabulary);
+            // `round` was read only up to its first event, so it lacks the replies.
             return (title.empty() ? "" : title + ": ")
-                + render::roundResultOf(trace, round, at, vocabulary);
+                + render::roundResultOf(trace, rounds.back(), at, vocabulary);
         }
     }
     return {};

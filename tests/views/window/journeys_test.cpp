@@ -151,6 +151,10 @@ TEST_F(Journey, APresentedCommitLeavesTheParticipantsInDoubt)
         press(Qt::Key_PageDown);
     }
     EXPECT_THAT(visibleText(), HasSubstr("p2 votes yes"));
+    press(Qt::Key_PageDown);
+    EXPECT_THAT(visibleText(), HasSubstr("1 of 2 votes, needs p2"));
+    press(Qt::Key_PageDown);
+    press(Qt::Key_PageUp); // The crash comes before the choice that was taken back.
     actOnNode("tm1", "Crash");
     EXPECT_TRUE(waitUntil([this] { return q(visibleText()).contains("tm1 crashed"); }));
     EXPECT_TRUE(canvas().isVisible());
@@ -225,7 +229,6 @@ TEST_F(Journey, BackFromTheCardsRequestReturnsToTheCard)
     pressKeyOf("back");
     EXPECT_TRUE(waitUntil([&] { return links() != nullptr; }));
     EXPECT_THAT(visibleText(), HasSubstr("No majority"));
-    pressKeyOf("back"); // The link has also selected its incident.
     EXPECT_EQ(run().cursor().instant(), time);
 }
 

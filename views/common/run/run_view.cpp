@@ -488,7 +488,9 @@ Result<void> RunView::actTogether(const std::vector<std::string>& lines, EventId
     if (!m_session) {
         return {};
     }
-    if (stepper().allowed() == nullptr && m_pastFaults->tryEdit(lines, at, areRepairs)) {
+    // In manual stepping, an action in the past begins a branch, as a choice does. An edit could
+    // not keep the later choices, which refer to event numbers.
+    if (!stepper().isActive() && m_pastFaults->tryEdit(lines, at, areRepairs)) {
         pollSoon();
         return {};
     }

@@ -239,7 +239,11 @@ void EpisodeList::addRow()
             [this, place](std::size_t line) { chooseLine(place, line); });
     connect(row, &EpisodeRow::exampleChosen, this, [this, place](EventId request) {
         if (incidentOf(place) != nullptr && m_run.hasEvent(request)) {
-            selectRow(place);
+            // Selecting the incident would move the cursor, and Back would no longer return here.
+            m_followsEnd = false;
+            if (m_run.selection().incident() != nullptr && place != currentRow()) {
+                selectRow(place);
+            }
             m_run.selection().selectRequest({request});
         }
     });

@@ -4572,6 +4572,14 @@
         <translation>在手册中</translation>
     </message>
     <message>
+        <source>In the scenario</source>
+        <translation>在场景中</translation>
+    </message>
+    <message>
+        <source>Complete the word</source>
+        <translation>补全单词</translation>
+    </message>
+    <message>
         <source>Keyboard shortcuts</source>
         <translation>键盘快捷键</translation>
     </message>

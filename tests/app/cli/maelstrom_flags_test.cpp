@@ -138,7 +138,7 @@ TEST_F(MaelstromFlags, TestRefusesTheAnswerOnWhichHostRemarks)
     const std::string finding = "answered topology_ok with the field \"thanks\"";
     const auto tested = test("-w broadcast --node-count 1 --rate 100 says-more");
     EXPECT_EQ(tested.status, 1);
-    EXPECT_THAT(tested.out, HasSubstr("form: n0 " + finding));
+    EXPECT_THAT(tested.out, HasSubstr("form' is violated: n0 " + finding));
     const auto hosted = cli("host --workload broadcast --nodes 1 --time 500ms --settle 1ms "
                             "--timeout 60s -- ./node.py says-more");
     EXPECT_EQ(hosted.status, 0);
@@ -244,7 +244,7 @@ TEST_F(MaelstromFlags, AWrongNodeIsCaughtInEachChallengeUpToTheFourth)
         const char* finding;
     };
     for (const auto& each : {
-             Case{"1", "shouts", "the answer is the question: n0 was sent"},
+             Case{"1", "shouts", "'the answer is the question' is violated: n0 was sent"},
              Case{"2", "counts", "no id comes twice"},
              Case{"2 --set timeout=500ms", "asks-the-first", "missed: answer every request"},
              Case{"3a --set rate=100", "forgets", "no value is lost"},

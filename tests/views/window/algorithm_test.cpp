@@ -121,10 +121,15 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
     for (const auto& field : changed()) {
         EXPECT_TRUE(!model.hasChildren(field) || tree.isRowHidden(field.row(), {})) << field.row();
     }
-    const auto lines = details().explanation().lines;
-    const auto raw = std::ranges::find(lines, render::ExplanationText::Section::Structures,
-                                       &render::ExplanationText::Line::part);
-    ASSERT_NE(raw, lines.end());
+    // The explanation gets the step's changes from another thread.
+    std::vector<render::ExplanationText::Line> lines;
+    auto raw = lines.end();
+    ASSERT_TRUE(testing_support::waitUntil([&] {
+        lines = details().explanation().lines;
+        raw = std::ranges::find(lines, render::ExplanationText::Section::Structures,
+                                &render::ExplanationText::Line::part);
+        return raw != lines.end();
+    }));
     const auto head = QString::fromStdString(raw->head + "</span>");
     EXPECT_FALSE(details().text().contains(head));
     emit details().linkActivated(QString::number(raw - lines.begin()));

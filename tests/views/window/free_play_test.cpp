@@ -210,8 +210,8 @@ TEST_F(FreePlay, F1ListsEveryKeyThatTheSourcesName)
         }
     }
     const QHash<QString, QString> shownAs{
-        {"Left", "←"}, {"Right", "→"},          {"Up", "↑"}, {"Down", "↓"}, {"Return", "Enter"},
-        {"A", "A–I"},  {"Backtab", "Shift+Tab"}};
+        {"Left", "←"}, {"Right", "→"},           {"Up", "↑"},   {"Down", "↓"}, {"Return", "Enter"},
+        {"A", "A–I"},  {"Backtab", "Shift+Tab"}, {"/", "Alt+/"}};
     const QRegularExpression use("(?:case |== |!= )Qt::(Key_\\w+)");
     int seen = 0;
     QDirIterator files(LIGHTCONE_SOURCE_DIR "/views", {"*.cpp"}, QDir::Files,

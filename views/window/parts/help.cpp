@@ -140,6 +140,7 @@ std::vector<ShortcutsDialog::ShortcutGroup> ShortcutsDialog::focusShortcuts()
           row("←  →", tr("One event backward or forward")),
           row("Home  End", tr("First or last event")), row("L", tr("Logarithmic scale")),
           row("Esc", tr("Close"))}},
+        {tr("In the scenario"), {row("Alt+/  Ctrl+Space", tr("Complete the word"))}},
         {tr("In the manual"), {row("Alt+←", tr("Go back"))}}};
 }
 

@@ -43,15 +43,15 @@ TEST(PastedLogs, SentencesAreFoundBehindAnyPrefix)
 
 TEST(PastedLogs, AFileKeepsItsOrderWithinThePrecisionOfItsTimestamps)
 {
-    const auto linesWith = [](std::string_view second) {
-        return linesOfRun(runOfText(
-            fmt::format("2026-03-04 10:00:05.400100 I | raft: b2 became follower at term 1\n"
-                        "cache warmed\n"
-                        "raft2026/03/04 10:00:0{} INFO: b2 became follower at term 4\n",
-                        second)));
-    };
-    EXPECT_THAT(linesWith("5"), ElementsAre(HasSubstr("term 1"), HasSubstr("term 4")));
-    EXPECT_THAT(linesWith("4"), ElementsAre(HasSubstr("term 4"), HasSubstr("term 1")));
+    const auto run = runOfText("2026-03-04 10:00:05.400100 I | rafthttp: started peer a1\n"
+                               "raft2026/03/04 10:00:05 INFO: b2 became follower at term 1\n"
+                               "cache warmed\n"
+                               "raft2026/03/04 10:00:05 INFO: b2 became follower at term 4\n"
+                               "cache warmed again\n"
+                               "raft2026/03/04 10:00:04 INFO: b2 became candidate at term 1\n");
+    EXPECT_THAT(linesOfRun(run),
+                ElementsAre(HasSubstr("candidate"), HasSubstr("started peer"),
+                            HasSubstr("follower at term 1"), HasSubstr("term 4")));
 }
 
 TEST(PastedLogs, APrefixTellsWhoseShutdownItIs)

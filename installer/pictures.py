@@ -353,14 +353,27 @@ class Camera:
         self.record(hold)
 
     def save(self, path: Path) -> None:
-        words: list[object] = []
-        for screen, (x, y), is_click, centiseconds in self.frames:
+        """Reduces each frame to its changes first, because ImageMagick limits its memory."""
+        delays: dict[Path, int] = {}
+        previous = None
+        for number, (screen, (x, y), is_click, centiseconds) in enumerate(self.frames):
             ring = "fill none stroke #b45f06 stroke-width 3 circle 0,0 16,0" if is_click else ""
             arrow = f"fill black stroke white stroke-width 1.5 polygon {self.ARROW}"
-            words += ["(", screen, "-draw", f"translate {x},{y} {ring} {arrow}",
-                      "-set", "delay", centiseconds, "+dither", "-remap", PICTURES / "happened.png",
-                      ")"]
-        call("convert", *words, "-layers", "optimize", path)
+            whole, changes = Path(f"whole{number}.gif"), Path(f"changes{number}.gif")
+            call("convert", screen, "-draw", f"translate {x},{y} {ring} {arrow}",
+                 "+dither", "-remap", PICTURES / "happened.png", whole)
+            if previous is None:
+                delays[whole] = centiseconds
+            elif previous.read_bytes() == whole.read_bytes():
+                delays[next(reversed(delays))] += centiseconds
+            else:
+                call("convert", previous, whole, "-layers", "compare-any",
+                     "-layers", "optimize-transparency", "-delete", 0, changes)
+                delays[changes] = centiseconds
+            previous = whole
+        words = [word for frame, delay in delays.items()
+                 for word in ("(", frame, "-set", "delay", delay, ")")]
+        call("convert", *words, "-set", "dispose", "none", "-loop", 0, path)
 
 
 def film() -> None:

@@ -53,7 +53,7 @@ struct RaftFacts
     bool isGuess = false; ///< true if the node or the role is inferred
     bool termIsGuess = false;
     bool termIsKey = false; ///< true if the mapping takes the term from a key of a JSON object
-    bool termIsPrefix = false; ///< true for a follower's line such as "[term=3] became follower"
+    bool termIsPrefix = false; ///< true for a line such as "[term=3] became follower"
 };
 
 } // namespace lightcone::real::logs

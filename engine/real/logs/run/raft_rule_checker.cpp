@@ -214,8 +214,11 @@ private:
         auto& member = m_members[fact.node];
         const bool changesRole =
             reported.role && std::exchange(member.role, reported.role) != reported.role;
+        // A candidate's prefix may have the term before its campaign, but never an earlier one.
+        const bool isOwnPrefix = reported.termIsPrefix
+            && (reported.role == RaftRole::Follower || fact.term < member.term);
         const bool isGuess =
-            reported.termIsGuess && !reported.termIsPrefix && !(reported.termIsKey && changesRole);
+            reported.termIsGuess && !isOwnPrefix && !(reported.termIsKey && changesRole);
         const bool saysLeader = fact.role == analysis::checkers::raft::Role::Leader;
         if (fact.role) {
             member.lacksTerm =

@@ -349,10 +349,9 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
     facts.termIsGuess = line.isGuessed(MeaningSlot::Term);
     facts.termIsKey =
         std::ranges::count(m_mapping->fields, "term", &MeaningAssignment::meaning) > 0;
-    // A candidate's prefix may have the term before its campaign, and in a test's output the nodes
-    // of an earlier test may still write.
-    facts.termIsPrefix = facts.termIsGuess && facts.role == RaftRole::Follower
-        && m_mapping->end.empty() && hasTermPrefix(line);
+    // In a test's output, the nodes of an earlier test may still write.
+    facts.termIsPrefix =
+        facts.termIsGuess && facts.role && m_mapping->end.empty() && hasTermPrefix(line);
     if (author == Author::Either) {
         facts.vote.reset();
     } else if (author == Author::NodeAfterOld) {

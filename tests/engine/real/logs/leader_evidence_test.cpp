@@ -82,6 +82,8 @@ TEST(LeaderEvidence, ATermPrefixShowsThatAFollowersTermFalls)
             .unchecked(true);
     };
     EXPECT_EQ(suspectsWith("[term=3] became follower"), Text{"No term falls at 6"});
+    EXPECT_EQ(suspectsWith("[term=3] became candidate"), Text{"No term falls at 6"});
+    EXPECT_EQ(suspectsWith("[term=9] became candidate"), Text{});
     EXPECT_EQ(suspectsWith("[term=10] became follower"), Text{});
     EXPECT_EQ(suspectsWith("became follower, and dropped a message with term=3"), Text{});
 }

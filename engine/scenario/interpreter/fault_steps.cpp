@@ -93,6 +93,21 @@ void Interpreter::endFault(const FaultStep& step, RunPort& port)
     const auto& request = m_lines[step.line].repair;
     OldRepairStep repair{request ? parser::Act(*request)
                                  : ledger.endingOf(*step.fault, step.start)};
+    if (request) {
+        // The request of the latest line is in force. If other lines' faults still last, the latest
+        // of those takes the place of the repair.
+        const FaultStep* latest = nullptr;
+        for (const auto& other : m_faultSteps) {
+            const auto& its = m_lines[other.line].repair;
+            if (its && its->body == request->body && its->to == request->to
+                && (latest == nullptr || other.line > latest->line)) {
+                latest = &other;
+            }
+        }
+        if (latest != nullptr) {
+            repair.act = latest->line < step.line ? std::optional(*latest->fault) : std::nullopt;
+        }
+    }
     if (m_options.oldRepairs && !request) {
         std::vector<TimedFault> others;
         for (const auto& other : m_faultSteps) {
@@ -103,7 +118,7 @@ void Interpreter::endFault(const FaultStep& step, RunPort& port)
         auto old = nextOldRepairStep(*step.fault, others, m_lines.first(m_next), port);
         m_hasUsedOldRepairs = m_hasUsedOldRepairs || old != repair;
         repair = std::move(old);
-    } else if (!repair.act) {
+    } else if (!repair.act && !request) {
         warn(repairOf(*step.fault).value(), "the fault was already over");
     }
     if (repair.act) {

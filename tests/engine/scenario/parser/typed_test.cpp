@@ -162,6 +162,23 @@ TEST(FaultWithLength, EndsAProtocolsOwnFaultWithItsRequest)
                 testing::StartsWith("'every' is only allowed"));
 }
 
+TEST(FaultWithLength, LeavesAnOverlappingFaultOfTheProtocolInForce)
+{
+    const auto actsWith = [](const std::string& second) {
+        return timedActsOf(*typedRun("cluster load_balancer\nat 1s request slow 10 to b1 for 1s\n"
+                                     "at 1.5s request slow 5 to "
+                                     + second)
+                                .trace);
+    };
+    EXPECT_THAT(actsWith("b1 for 1s"),
+                testing::ElementsAre("1 s request slow 10 to b1", "1.5 s request slow 5 to b1",
+                                     "2.5 s request slow 1 to b1"));
+    EXPECT_THAT(actsWith("b1 for 100ms"),
+                testing::ElementsAre("1 s request slow 10 to b1", "1.5 s request slow 5 to b1",
+                                     "1.6 s request slow 10 to b1", "2 s request slow 1 to b1"));
+    EXPECT_THAT(actsWith("b2 for 1s"), testing::Contains("2 s request slow 1 to b1"));
+}
+
 TEST(FaultWithLength, EndsOnTheNodeThatItHitWhateverTheLinesWaitFor)
 {
     // n3 leads first.

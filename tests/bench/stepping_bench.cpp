@@ -1,7 +1,7 @@
 #include "engine/render/causes/value_history.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/stepping/choices.h"
-#include "views/common/run/stepping/step_summary.h"
+#include "engine/session/stepping/step_summary.h"
 
 #include <benchmark/benchmark.h>
 
@@ -27,7 +27,7 @@ void listAndPreview(benchmark::State& state)
     for ([[maybe_unused]] const auto each : state) {
         const auto choices = choicesAt(point);
         const auto preview = previewOf(point, {choices.front().line}, Stepping::CompletesSyncs);
-        auto summary = common::run::summaryOf(preview.value(), {});
+        auto summary = summaryOf(preview.value(), {});
         benchmark::DoNotOptimize(summary);
     }
 }

@@ -42,8 +42,9 @@ constexpr StepChange allStepChanges[] = {
     {"partitioning", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"partitioning", "0.8", Undo::Code, "shedsOnEvidence", "", true},
     {"partitioning", "0.8", Undo::Code, "refillsAverages"},
-    // This row sets `keepsBehaviour`, because release 0.8 increments the behaviour only once.
+    // These rows set `keepsBehaviour`, because release 0.8 increments the behaviour only once.
     {"partitioning", "0.8", Undo::Code, "storesRefusedOrders", "", true},
+    {"partitioning", "0.8", Undo::Code, "checksIdleMoves", "", true},
 
     {"paxos", "0.3", Undo::Impossible, "", "reads=lease"},
     {"paxos", "0.3", Undo::Settings, "catchUpWindow=0 preVote=false", "mode=multi"},

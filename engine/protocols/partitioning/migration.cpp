@@ -218,6 +218,7 @@ void Migration::recordDirtyKey(ShardId id, const std::string& key)
 
 void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
+    m_hasNewPiece = checksIdleMoves();
     const auto held = m_holdings.shards.find(piece.shard);
     // Only repeat Adopted if this move is already complete. Adopting a late piece would replace the
     // shard, and lose the writes since the first adoption.
@@ -397,6 +398,23 @@ void Migration::cancelMove(const Released& order, Out& out)
     // not restart the move.
     commit(CutShard{order.shard, order.number, 0, {}, {}}, out);
     out.note("keeps shard {}: its move is cancelled", order.shard);
+}
+
+bool Migration::checksIdleMoves() const
+{
+    return parameters().cancelsMoves && node::hasChange(parameters().release, "checksIdleMoves");
+}
+
+/// Fetches the map if this node holds pieces, and no piece has arrived since the previous call. The
+/// map service announces a cancelled move only once. That message can be lost, or arrive before a
+/// delayed piece of the move.
+void Migration::checkIdleMoves(Out& out)
+{
+    const bool isIdle = !std::exchange(m_hasNewPiece, false);
+    if (isIdle && !m_holdings.incoming.empty() && checksIdleMoves()) {
+        out.applies("checksIdleMove");
+        out.send(mapService(), AskMap{m_node.version()});
+    }
 }
 
 /// Discards the pieces that this node has received for cancelled moves. A move was cancelled if the

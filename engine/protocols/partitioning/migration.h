@@ -23,8 +23,10 @@ public:
     void recordDirtyKey(ShardId, const std::string& key);
     void cancelMove(const Released&, Out&);
     void discardCancelled(const NewMap&, Out&);
+    void checkIdleMoves(Out&);
 
 private:
+    [[nodiscard]] bool checksIdleMoves() const;
     void nextPiece(ShardId, Out&);
     void sendPiece(ShardId, Out&);
     void onProbeResponse(const Copied&, Out&);
@@ -37,6 +39,7 @@ private:
     std::map<ShardId, Outgoing>& m_outgoing = m_node.m_outgoing;
     std::map<ShardId, Asked>& m_asked = m_node.m_asked;
     std::map<ShardId, Probes>& m_probes = m_node.m_probes;
+    bool& m_hasNewPiece = m_node.m_hasNewPiece;
 };
 
 } // namespace lightcone::protocols::partitioning

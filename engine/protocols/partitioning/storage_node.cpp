@@ -346,6 +346,7 @@ void StorageNode::sendReport(const Moment& moment, Out& out)
 void StorageNode::onMessage(const Moment& moment, NodeId, const Heard& heard, Out& out)
 {
     m_version = std::max(m_version, heard.version);
+    Migration(m_node).checkIdleMoves(out);
     const auto sent = m_reports.find(heard.round);
     if (sent == m_reports.end()) {
         out.applies("notesVersion");

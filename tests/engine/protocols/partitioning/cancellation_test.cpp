@@ -150,6 +150,26 @@ TEST(CancelledMove, LeavesNoPiecesAtTheTarget)
     }
 }
 
+TEST(CancelledMove, LeavesNoPiecesIfTheTargetMissesTheNotice)
+{
+    for (const std::string release : {"", "0.7"}) {
+        auto parameters = twoRanges();
+        parameters.release = release;
+        Cluster cluster(parameters);
+        cluster.put("a", "1");
+        cluster.drop("Copied");
+        ASSERT_TRUE(cluster.done(Move{1, NodeId(second)}));
+        cluster.run(200ms);
+        cluster.drop("NewMap");
+        ASSERT_TRUE(cluster.done(Move{1, NodeId(first)}));
+        ASSERT_TRUE(cluster.settle());
+        ASSERT_EQ(cluster.store(2).holdings().incoming.size(), 1U);
+        cluster.dropNoMore();
+        cluster.run(300ms);
+        EXPECT_EQ(cluster.store(2).holdings().incoming.empty(), release.empty()) << release;
+    }
+}
+
 TEST(CancelledMove, IsNotBegunByALateOrderAfterACrash)
 {
     Process source(first, twoRanges());

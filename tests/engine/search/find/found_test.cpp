@@ -407,5 +407,19 @@ at 1.5s stop
 )");
 }
 
+TEST(Found, AStoreDiscardsAPieceThatArrivesAfterItsMoveWasCancelled)
+{
+    expectAllHold(R"(
+cluster partitioning strategy=range nodes=2 routers=1 report=30ms lease=200ms mergeKeys=2 bounds=n
+  clients=3 reorder=5% reorderBy=200ms seed=80110004
+at 0s load rate=300/s keys=5 mix=put:1 duration=100ms
+at 0s start s3
+at 0s request drain s1
+at 42ms partition {map s2} {r1 s1 s3}
+at 2s heal
+at 2s expect eventually all(size(holdings.incoming) == 0) within 30s
+)");
+}
+
 } // namespace
 } // namespace lightcone::search::find

@@ -90,8 +90,12 @@ std::optional<std::size_t> DiagramBuilder::sourceOf(EventId id, const MessageLab
     const auto& event = m_trace[id];
     if (event.cause && m_trace[event.cause].node == event.node) {
         const auto step = stepOf(event.cause);
-        const bool isRetry =
-            step && m_trace[event.cause].kind == Kind::Request && m_sentBy.contains(*step);
+        // A client's retry is caused by its request or by a refusal, but is sent after a timeout
+        // or a back-off.
+        const auto& cause = m_trace[event.cause];
+        const bool isRetry = cause.kind == Kind::Request
+            ? step && m_sentBy.contains(*step)
+            : isClient(event.node) && cause.kind == Kind::Deliver && cause.at < event.at;
         return isRetry ? std::nullopt : step;
     }
     // In a real system's trace, the messages of a broadcast have no common cause. They are

@@ -1,5 +1,6 @@
 // The exported message diagrams of textbook cases.
 
+#include "engine/render/diagram/diagram_builder.h"
 #include "engine/render/diagram/diagram_painter.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
@@ -222,6 +223,29 @@ TEST(DiagramOfARun, TheTimeAxisHasTheSameRoundsAndBoxesWhereTheyFit)
     EXPECT_THAT(
         allTexts(figureOfRun(run, FigureAxis::Time)),
         testing::IsSupersetOf({"Prepare 1: ✓ 2 of 3 promise", "promises 1", "accepts 1: blue"}));
+}
+
+TEST(DiagramOfClient, ARetryAfterABackOffLeavesWhenItIsSent)
+{
+    const FreeRun run("cluster raft nodes=5 preVote=false\nrequest put x 1\nrun 400ms\n");
+    const auto& trace = *run.trace;
+    std::vector<EventId> events;
+    trace::forEach(trace, EventId(1), EventId(trace.size()),
+                   [&](EventId id, const trace::Event&) { events.push_back(id); });
+    const auto laneOf = [](NodeId node) {
+        return std::optional<std::size_t>(isClient(node) ? 0 : node.value);
+    };
+    const auto diagram =
+        buildDiagram(trace, {.events = events, .last = events.back(), .laneOf = laneOf}, {});
+    int attempts = 0;
+    for (const auto& arrow : diagram.arrows) {
+        if (arrow.fromLane == 0 && arrow.source) {
+            ++attempts;
+            EXPECT_EQ(trace[diagram.steps[*arrow.source].event].at,
+                      trace[arrow.hitTarget.event].at);
+        }
+    }
+    EXPECT_GE(attempts, 5);
 }
 
 TEST(PictureOfNodes, NoMessageSitsOnAnArrowThatPointsTheOtherWay)

@@ -6,12 +6,14 @@
 #include "engine/render/diagram/round_labels.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/sentence.h"
+#include "engine/render/timeline/timeline_frame.h"
 #include "engine/session/stepping/choice_names.h"
 #include "engine/trace/event_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <map>
 
 namespace lightcone::session {
 namespace {
@@ -125,6 +127,33 @@ std::string openRoundAt(const trace::Trace& trace, EventId at, const render::Voc
     return {};
 }
 
+/// Names the running nodes whose role has a bad tone, such as "p1, p2: in doubt".
+std::string alarmingStatesAt(const trace::Trace& trace, EventId at,
+                             const render::Vocabulary& vocabulary)
+{
+    const auto& about = trace.about();
+    std::map<NodeId, trace::LaneChange> newest;
+    for (auto i = trace.lanes().firstIndexAfter(at); i > 0 && newest.size() < about.members.size();
+         --i) {
+        newest.try_emplace(trace.lanes()[i - 1].node, trace.lanes()[i - 1]);
+    }
+    std::map<std::string, std::vector<std::string>> namesByState;
+    for (auto [node, lane] : newest) {
+        lane.epoch = 0; // Nodes in one state share a label, whatever their epochs.
+        if (lane.life == trace::Life::Up && lane.tone == describe::Tone::Bad) {
+            namesByState[render::roleLabel(about, lane, vocabulary)].push_back(
+                render::displayNameOf(about, node, vocabulary));
+        }
+    }
+    namesByState.erase("");
+    std::vector<std::string> groups;
+    groups.reserve(namesByState.size());
+    for (const auto& [state, names] : namesByState) {
+        groups.push_back(fmt::format("{}: {}", fmt::join(names, ", "), state));
+    }
+    return fmt::to_string(fmt::join(groups, " · "));
+}
+
 /// Adds the first few items as one line of the summary.
 void addItems(PreviewSummary& summary, std::string_view pattern, std::vector<std::string> items,
               const render::Vocabulary& vocabulary)
@@ -208,6 +237,9 @@ StepHeadline latestHeadline(const render::ExplanationContext& context)
                                          "This violates “{1}”.", context.vocabulary);
     headline.violation = violations.empty() ? std::string() : violations.front();
     headline.openRound = openRoundAt(trace, context.last, context.vocabulary);
+    if (headline.openRound.empty()) {
+        headline.alarmingStates = alarmingStatesAt(trace, context.last, context.vocabulary);
+    }
     return headline;
 }
 

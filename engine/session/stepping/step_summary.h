@@ -19,6 +19,7 @@ struct StepHeadline
     std::string ruleText{};
     std::string violation{}; ///< a sentence, if the step has violated an invariant
     std::string openRound{}; ///< the newest open round: "Prepare T1: 2 of 3 votes, needs p3"
+    std::string alarmingStates{}; ///< only without an open round: "p1, p2: in doubt"
 };
 
 /// Returns the title and the rule of a node's step. Any other event gets neither.

@@ -81,7 +81,7 @@ void PresentationBar::refresh()
     pages::lesson::setStyleProperty(*m_remark, "tone",
                                     QString::fromLatin1(step.violation.empty() ? "" : "bad"));
     show(*m_sentence, step.title);
-    show(*m_remark, step.violation.empty() ? step.openRound : step.violation);
+    show(*m_remark, step.violation.empty() ? step.openRound + step.alarmingStates : step.violation);
 }
 
 } // namespace lightcone::window

@@ -41,7 +41,7 @@ public:
     [[nodiscard]] IncidentText write(const std::function<std::string(Instant)>& timeText) const
     {
         IncidentText text;
-        auto sentences = impactText();
+        auto sentences = impactText(timeText);
         if (m_incident.worst == WorstImpact::None) {
             text.tone = Tone::Neutral;
             const bool isFaultless = sentences.empty();
@@ -192,7 +192,7 @@ private:
                   episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
     }
 
-    [[nodiscard]] std::string outage() const
+    [[nodiscard]] std::string outage(const std::function<std::string(Instant)>& timeText) const
     {
         const auto& all = m_incident.outages;
         if (all.empty()) {
@@ -204,6 +204,14 @@ private:
                                                              : "No responses were seen for {time}")
                                                : "Outage of {time}",
                                 m_incident.impact.tally.outage);
+        // The card is dated by its main stall, so an outage at another time needs its own date.
+        if (m_incident.isLedByStall && all.size() == 1 && !all.front().open) {
+            const auto& stall = m_incident.stalls.front().stall;
+            if (all.front().to < stall.from || all.front().from > stall.to) {
+                return formatPattern("{what} (at {time})",
+                                     {{"what", text}, {"time", timeText(all.front().from)}});
+            }
+        }
         return all.size() > 1 ? formatPattern(
                    "{what}, in {number} intervals",
                    {{"what", text}, {"number", render::withThousandsSeparators(all.size())}})
@@ -220,8 +228,7 @@ private:
         return timed(found->hasErrors
                          ? (m_incident.open ? "Requests still fail {time} after the last repair"
                                             : "Requests still failed {time} after the last repair")
-                         : m_incident.open ? "Service is still worse {time} after the last repair"
-                                           : "Service was still worse {time} after the last repair",
+                         : "Service was still worse {time} after the last repair",
                      found->length);
     }
 
@@ -273,7 +280,8 @@ private:
     }
 
     /// Returns a sentence for each kind of impact, the worst first.
-    [[nodiscard]] std::vector<std::string> impactText() const
+    [[nodiscard]] std::vector<std::string>
+    impactText(const std::function<std::string(Instant)>& timeText) const
     {
         using Worst = WorstImpact;
         const auto& impact = m_incident.impact;
@@ -283,7 +291,7 @@ private:
              counted(impact.lostWrites, "An acknowledged write is lost",
                      "{number} acknowledged writes are lost")},
             {Worst::Violation, m_incident.worst == Worst::Violation ? violation() : ""},
-            {Worst::Outage, outage()}};
+            {Worst::Outage, outage(timeText)}};
         std::array kinds{&OutcomeCounts::timedOut, &OutcomeCounts::refused, &OutcomeCounts::failed};
         std::ranges::stable_sort(kinds, std::greater(), [&](std::uint64_t OutcomeCounts::*kind) {
             return kind == &OutcomeCounts::failed ? tally.failed - m_incident.routineFailures

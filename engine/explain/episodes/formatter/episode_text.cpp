@@ -24,14 +24,26 @@ std::string shortened(std::string_view text)
 }
 
 /// Appends `more`, and inserts a space where a Chinese character meets a Latin letter or a digit.
+/// Removes a space at the seam between two Chinese characters.
 void appendSpaced(std::string& text, std::string_view more)
 {
     const auto isHanLead = [](char byte) {
         return static_cast<unsigned char>(byte) >= 0xE4 && static_cast<unsigned char>(byte) <= 0xE9;
     };
-    if (!text.empty() && !more.empty()
-        && ((text.size() >= 3 && isHanLead(text[text.size() - 3]) && ascii::isAlnum(more.front()))
-            || (ascii::isAlnum(text.back()) && isHanLead(more.front())))) {
+    const auto endsInHan = [&](std::string_view part) {
+        return part.size() >= 3 && isHanLead(part[part.size() - 3]);
+    };
+    if (text.empty() || more.empty()) {
+        text += more;
+        return;
+    }
+    if (text.back() == ' ' && isHanLead(more.front())
+        && endsInHan(std::string_view(text).substr(0, text.size() - 1))) {
+        text.pop_back();
+    } else if (endsInHan(text) && more.size() > 1 && more.front() == ' ' && isHanLead(more[1])) {
+        more.remove_prefix(1);
+    } else if ((endsInHan(text) && ascii::isAlnum(more.front()))
+               || (ascii::isAlnum(text.back()) && isHanLead(more.front()))) {
         text += ' ';
     }
     text += more;

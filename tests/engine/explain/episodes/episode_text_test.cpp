@@ -101,6 +101,7 @@ TEST(EpisodeFormatter, ChineseHasASpaceBesideAName)
     const EpisodeFormatter formatter(none, about, words);
     EXPECT_EQ(formatter.formatPattern("without {what}", {{"what", "p3 的崩溃"}}), "没有 p3 的崩溃");
     EXPECT_EQ(formatter.formatPattern("without {what}", {{"what", "崩溃"}}), "没有崩溃");
+    EXPECT_EQ(formatter.formatPattern("但是 {why} 了", {{"why", "崩溃"}}), "但是崩溃了");
 }
 
 TEST(EpisodeFormatter, FormatsEpisodesInChinese)

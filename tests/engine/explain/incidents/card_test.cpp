@@ -475,6 +475,15 @@ TEST(IncidentCard, TheUtilisationOfACpuEqualsItsStepsTimesTheirLength)
     }
 }
 
+TEST(IncidentCard, AnOutageOutsideTheMainStallHasItsOwnDate)
+{
+    const ReportedRun run("cluster replication seed=1 clients=200\n"
+                          "load loop=open rate=100/s mix=\"put:1 get:1\" keys=8\n"
+                          "run 3.1s\ncrash n1\nrun 4.6s\ncut n2 n3\nrun 2.3s\n");
+    EXPECT_THAT(firstCardOf(run, false),
+                AllOf(HasSubstr("7.7 s to 8.6 s"), HasSubstr("Outage of 525 ms (at 3.1 s).")));
+}
+
 TEST(IncidentCard, HalvesOfATenthAreRoundedUp)
 {
     EXPECT_EQ(trace::secondsText(2350ms, 1), "2.4 s");

@@ -130,7 +130,8 @@ private:
             {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned a stale value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
-        static const std::regex outage("Outage of (.*? m?s)(?:, in ([0-9]+) intervals| so far)?.");
+        static const std::regex outage(
+            R"(Outage of (.*? m?s)(?:, in ([0-9]+) intervals| so far| \(at (.*)\))?\.?)");
         static const std::regex successes(
             "([0-9,]+) succeeded, with a median of (.*); the baseline is (.*).");
         static const std::regex aftermath(
@@ -165,6 +166,11 @@ private:
                 return each.from < m_incident.range.to && each.to > m_incident.range.from;
             });
             EXPECT_EQ(found[2].matched ? found[2].str() : "1", std::to_string(gaps));
+            EXPECT_TRUE(!found[3].matched
+                        || std::ranges::any_of(test::outagesOf(m_all), [&](const auto& each) {
+                               return episodes::instantText(each.from, m_run.trace().about())
+                                   == found[3].str();
+                           }));
             return "outage";
         }
         if (std::regex_match(sentence, found, longest)) {

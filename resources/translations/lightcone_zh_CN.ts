@@ -3951,6 +3951,14 @@
         <translation>仅在“%1”中</translation>
     </message>
     <message>
+        <source>upper run</source>
+        <translation>上方的运行</translation>
+    </message>
+    <message>
+        <source>lower run</source>
+        <translation>下方的运行</translation>
+    </message>
+    <message>
         <source>No episode differs.</source>
         <translation>片段没有差异。</translation>
     </message>
@@ -4064,6 +4072,10 @@
     <message>
         <source>Original settings</source>
         <translation>原设置</translation>
+    </message>
+    <message>
+        <source>Two sequences of choices</source>
+        <translation>两个选择序列</translation>
     </message>
     <message>
         <source>“%1” and “%2”</source>
@@ -6160,8 +6172,10 @@
         <translation>网络分区</translation>
     </message>
     <message>
-        <source>Nodes in different groups cannot reach each other.</source>
-        <translation>不同组的节点之间无法通信。</translation>
+        <source>Nodes in different groups cannot reach each other.
+The partition replaces earlier cuts.</source>
+        <translation>不同组的节点之间无法通信。
+分区会取代此前切断的链路。</translation>
     </message>
     <message>
         <source>Group A</source>

@@ -1,5 +1,6 @@
 #include "engine/explain/compare/aligned_runs.h"
 
+#include "engine/faults/actions/stored_act.h"
 #include "engine/session/replay/resumable_run.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/hash.h"
@@ -40,6 +41,28 @@ session::RunPrefix simulatedOn(const session::RunPrefix& run, const session::Run
         && longer.trace()[EventId(other.last().value + 1)].at == other.end
         && !trace::firstDifference(longer.trace(), other.last(), other.trace(), other.last());
     return onlyGoesFurther ? longer.cutAfter(other.last(), other.end) : longer;
+}
+
+/// Returns true if the user has picked an event of the run, and at most one step follows the run's
+/// last action.
+bool endsWithChoice(const session::RunPrefix& run)
+{
+    const auto& trace = run.trace();
+    auto id = run.last();
+    for (int steps = 0; id && trace[id].kind != trace::Kind::Act; --id.value) {
+        steps += trace::isStep(trace[id]) ? 1 : 0;
+        if (steps > 1) {
+            return false;
+        }
+    }
+    for (; id; --id.value) {
+        if (trace[id].kind == trace::Kind::Act
+            && faults::actions::actOf(trace.about(), trace[id]).verb
+                == faults::actions::Verb::Pick) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void findFork(AlignedRuns& aligned)
@@ -95,6 +118,21 @@ Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
             *run = run->cutAfter(trace::eventAt(run->trace(), aligned.to), aligned.to);
         }
     }
+    aligned.runs = {std::move(left), std::move(right)};
+    findFork(aligned);
+    return aligned;
+}
+
+Result<AlignedRuns> alignUnlessStepped(session::RunPrefix left, session::RunPrefix right,
+                                       const Progress& progress)
+{
+    if (!endsWithChoice(left) || !endsWithChoice(right)) {
+        return alignRuns(std::move(left), std::move(right), progress);
+    }
+    AlignedRuns aligned{.endedAt = {left.end, right.end},
+                        .from = std::min(left.begin(), right.begin()),
+                        .to = std::max(left.end, right.end),
+                        .areStepped = true};
     aligned.runs = {std::move(left), std::move(right)};
     findFork(aligned);
     return aligned;

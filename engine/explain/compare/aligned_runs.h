@@ -25,6 +25,8 @@ struct AlignedRuns
     Instant to{};
     /// False if the runs share no time or have no timestamps; both then stay whole.
     bool overlap = true;
+    /// True if both runs end with a choice of manual stepping, and were therefore left unchanged.
+    bool areStepped = false;
 
     [[nodiscard]] bool sameProtocol() const
     {
@@ -39,6 +41,11 @@ struct AlignedRuns
 /// extended, truncates the longer run instead. Returns an error if cancelled.
 Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
                               const Progress& = {});
+
+/// Like alignRuns(), but leaves two runs whole if both end with a choice of manual stepping. To
+/// extend such a run would deliver messages that the user has not chosen.
+Result<AlignedRuns> alignUnlessStepped(session::RunPrefix left, session::RunPrefix right,
+                                       const Progress& = {});
 
 /// Returns the names of the settings that differ between two runs of one protocol, such as "seed",
 /// "preVote" or "latency".

@@ -157,6 +157,7 @@ TEST_F(Journey, APresentedCommitLeavesTheParticipantsInDoubt)
     press(Qt::Key_PageUp); // The crash comes before the choice that was taken back.
     actOnNode("tm1", "Crash");
     EXPECT_TRUE(waitUntil([this] { return q(visibleText()).contains("tm1 crashed"); }));
+    EXPECT_THAT(visibleText(), HasSubstr("p1, p2: in doubt"));
     EXPECT_TRUE(canvas().isVisible());
     EXPECT_THAT(allTexts(child<panels::topology::Topology>().drawing()),
                 testing::Contains(HasSubstr("in doubt")).Times(testing::Ge(2)));
@@ -182,8 +183,16 @@ TEST_F(Journey, StepsBackLeadToABranchThatCanBeCompared)
     QTimer::singleShot(0, &window(),
                        [] { accept(*qobject_cast<QDialog*>(QApplication::activeModalWidget())); });
     window().actions()["compare"]->trigger();
-    EXPECT_TRUE(waitUntil(
+    ASSERT_TRUE(waitUntil(
         [this] { return window().findChild<pages::compare::ComparePage*>() != nullptr; }));
+    auto& page = child<pages::compare::ComparePage>();
+    for (const std::size_t side : {0, 1}) {
+        EXPECT_TRUE(waitUntil([&] { return page.side(side).timeline().showsSteps(); }));
+        EXPECT_TRUE(page.side(side).timeline().isVisible());
+        EXPECT_EQ(page.side(side).currentEvent(), page.compared().run(side).last());
+    }
+    EXPECT_EQ(page.compared().run(0).last().value, run().eventCount());
+    EXPECT_THAT(visibleText(), testing::Not(HasSubstr("extended")));
 }
 
 TEST_F(Journey, BackFromARequestReturnsToItsListRowAndTime)

@@ -57,7 +57,9 @@ PartitionDialog::PartitionDialog(const trace::RunInfo& about, NodeId selected, Q
     setWindowTitle(tr("Partition"));
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(Space::small);
-    layout->addWidget(new QLabel(tr("Nodes in different groups cannot reach each other."), this));
+    layout->addWidget(new QLabel(tr("Nodes in different groups cannot reach each other.\n"
+                                    "The partition replaces earlier cuts."),
+                                 this));
     if (const auto cut = common::run::SystemFormatter::cutDescription(about); !cut.isEmpty()) {
         auto* label = new QLabel(cut, this);
         label->setWordWrap(true);

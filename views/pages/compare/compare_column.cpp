@@ -149,7 +149,9 @@ void CompareColumn::addMetrics()
     grid->setVerticalSpacing(Space::small);
     grid->setHorizontalSpacing(Space::small);
     m_list->addLayout(grid);
-    addMetric(*grid, {}, m_compared->names, 0);
+    addMetric(*grid, {},
+              aligned.areStepped ? std::array{tr("upper run"), tr("lower run")} : m_compared->names,
+              0);
     const auto count = [&](const QString& name, std::uint64_t one, std::uint64_t other,
                            BetterDirection good) {
         addMetric(*grid, name, {EventFormatter::countText(one), EventFormatter::countText(other)},

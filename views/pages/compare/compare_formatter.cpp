@@ -68,7 +68,7 @@ QStringList CompareFormatter::remarks(const ComparedRuns& compared)
     if (!aligned.overlap) {
         return remarks << tr("The runs do not overlap in time, so each is measured in full.");
     }
-    for (std::size_t i = 0; i < 2; ++i) {
+    for (std::size_t i = 0; i < 2 && !aligned.areStepped; ++i) {
         const auto ended = aligned.endedAt.at(i);
         if (ended < aligned.to) {
             remarks << tr("“%1” ended at %2, so its simulation was extended to %3.")

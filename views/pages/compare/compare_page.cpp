@@ -131,6 +131,11 @@ void ComparePage::connectSides()
 void ComparePage::showInitialView()
 {
     const auto& runs = m_compared->runs;
+    if (m_compared->lesson.isEmpty() && runs.aligned.areStepped) {
+        setView(CompareMode::Messages);
+        goTo(end());
+        return;
+    }
     if (m_compared->lesson.isEmpty()) {
         for (auto* side : m_sides) {
             // Use the time axis, because the step axes of two runs have no common scale.
@@ -182,9 +187,16 @@ void ComparePage::setView(CompareMode view)
 }
 
 /// Zooms both timelines to the widest range around the current time in which single messages are
-/// still visible in both runs.
+/// still visible in both runs. Manually stepped runs get the step axis instead.
 void ComparePage::zoomToMessages()
 {
+    if (m_compared->runs.aligned.areStepped) {
+        for (auto* side : m_sides) {
+            side->timeline().showMessages();
+            side->timeline().chooseSteps(true);
+        }
+        return;
+    }
     constexpr std::uint64_t eventsAround = 120;
     auto reach = std::max<Duration>(end() - Instant{}, std::chrono::milliseconds(1));
     for (const auto* side : m_sides) {

@@ -13,7 +13,8 @@ Result<void> ComparedRuns::analyse(session::RunPrefix first, session::RunPrefix 
     const explain::compare::ComparisonOptions options{
         .expectations = whatIf ? analysis::metrics::ExpectationMode::Ignored
                                : analysis::metrics::ExpectationMode::Compared};
-    auto aligned = explain::compare::alignRuns(std::move(first), std::move(second), progress);
+    auto aligned =
+        explain::compare::alignUnlessStepped(std::move(first), std::move(second), progress);
     auto result = aligned ? explain::compare::compareRuns(std::move(*aligned), options, progress)
                           : aligned.error();
     if (!result) {

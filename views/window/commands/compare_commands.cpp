@@ -295,7 +295,10 @@ CompareCommands::compareWith(const pages::compare::CompareDialog::CompareTarget&
         names = {names[0] + QStringLiteral(" (1)"), names[1] + QStringLiteral(" (2)")};
     }
     if (compared.heading.isEmpty()) {
-        compared.heading = tr("“%1” and “%2”").arg(names[0], names[1]);
+        // A stepped branch is named after a choice, which is too long for a heading.
+        compared.heading = compared.runs.aligned.areStepped
+            ? tr("Two sequences of choices")
+            : tr("“%1” and “%2”").arg(names[0], names[1]);
     }
     return open(std::move(compared));
 }

@@ -218,7 +218,6 @@ void Migration::recordDirtyKey(ShardId id, const std::string& key)
 
 void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
-    m_hasNewPiece = checksIdleMoves();
     const auto held = m_holdings.shards.find(piece.shard);
     // Only repeat Adopted if this move is already complete. Adopting a late piece would replace the
     // shard, and lose the writes since the first adoption.
@@ -253,6 +252,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
     if (piece.piece == next) {
         commit(KeepPiece{from, piece}, out);
     }
+    m_idleReports = 0;
     out.applies("keepsPiece");
     out.send(from, Copied{piece.number, piece.shard, piece.attempt, piece.piece});
 }
@@ -400,18 +400,16 @@ void Migration::cancelMove(const Released& order, Out& out)
     out.note("keeps shard {}: its move is cancelled", order.shard);
 }
 
-bool Migration::checksIdleMoves() const
-{
-    return parameters().cancelsMoves && node::hasChange(parameters().release, "checksIdleMoves");
-}
-
-/// Fetches the map if this node holds pieces, and no piece has arrived since the previous call. The
-/// map service announces a cancelled move only once. That message can be lost, or arrive before a
-/// delayed piece of the move.
+/// Counts an acknowledged report, and fetches the map if this node holds pieces and has received
+/// none for `silentAfter` reports. The map service announces a cancelled move only once. That
+/// message can be lost, or arrive before a delayed piece of the move.
 void Migration::checkIdleMoves(Out& out)
 {
-    const bool isIdle = !std::exchange(m_hasNewPiece, false);
-    if (isIdle && !m_holdings.incoming.empty() && checksIdleMoves()) {
+    if (m_holdings.incoming.empty() || !parameters().cancelsMoves
+        || !node::hasChange(parameters().release, "checksIdleMoves")) {
+        m_idleReports = 0;
+    } else if (++m_idleReports > parameters().silentAfter) {
+        m_idleReports = 0;
         out.applies("checksIdleMove");
         out.send(mapService(), AskMap{m_node.version()});
     }

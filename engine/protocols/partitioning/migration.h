@@ -26,7 +26,6 @@ public:
     void checkIdleMoves(Out&);
 
 private:
-    [[nodiscard]] bool checksIdleMoves() const;
     void nextPiece(ShardId, Out&);
     void sendPiece(ShardId, Out&);
     void onProbeResponse(const Copied&, Out&);
@@ -39,7 +38,7 @@ private:
     std::map<ShardId, Outgoing>& m_outgoing = m_node.m_outgoing;
     std::map<ShardId, Asked>& m_asked = m_node.m_asked;
     std::map<ShardId, Probes>& m_probes = m_node.m_probes;
-    bool& m_hasNewPiece = m_node.m_hasNewPiece;
+    std::uint32_t& m_idleReports = m_node.m_idleReports;
 };
 
 } // namespace lightcone::protocols::partitioning

@@ -122,14 +122,14 @@ private:
     kv::Repeats m_repeats{};
     Instant m_mapAskedAt{};
     std::map<ShardId, Probes> m_probes{};
-    bool m_hasNewPiece = false; ///< a piece has arrived since the last response to a report
+    std::uint32_t m_idleReports = 0; ///< acknowledged reports since an incoming move last advanced
 
     BOOST_DESCRIBE_CLASS(Partitioning, (), (), (),
                          (m_role, m_version, m_load, m_directory, m_holdings, m_places, m_asks,
                           m_asksBegun, m_touching, m_loads, m_skew, m_known, m_quiet, m_balancedAt,
                           m_leases, m_outgoing, m_held, m_asked, m_round, m_reports, m_reportedAt,
                           m_leaseUntil, m_silences, m_heardAt, m_averages, m_deadlines, m_repeats,
-                          m_mapAskedAt, m_probes, m_hasNewPiece))
+                          m_mapAskedAt, m_probes, m_idleReports))
 };
 
 constexpr auto facets(Tag<Partitioning>)

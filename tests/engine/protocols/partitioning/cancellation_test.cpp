@@ -163,9 +163,10 @@ TEST(CancelledMove, LeavesNoPiecesIfTheTargetMissesTheNotice)
         cluster.drop("NewMap");
         ASSERT_TRUE(cluster.done(Move{1, NodeId(first)}));
         ASSERT_TRUE(cluster.settle());
+        cluster.run(100ms);
         ASSERT_EQ(cluster.store(2).holdings().incoming.size(), 1U);
         cluster.dropNoMore();
-        cluster.run(300ms);
+        cluster.run(1500ms);
         EXPECT_EQ(cluster.store(2).holdings().incoming.empty(), release.empty()) << release;
     }
 }

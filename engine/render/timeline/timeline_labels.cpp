@@ -269,6 +269,9 @@ std::string roleLabel(const trace::RunInfo& about, const trace::LaneChange& look
     if (look.tone == describe::Tone::Bad
         && text == nameOnCard(pictures.roles, {}, scope, vocabulary)) {
         text = vocabulary.displayName(own);
+        if (text == hyphenatedName(own)) {
+            std::ranges::replace(text, '-', ' ');
+        }
     }
     const auto& staging = stagingOf(vocabulary);
     if (const auto renamed = staging.roleNames.find(roleKeyOfLane(about, look, staging));

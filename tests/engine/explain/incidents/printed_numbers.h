@@ -20,6 +20,14 @@ struct PrintedNumbers
         return number.starts_with('A') ? "1" : number;
     }
 
+    /// Captures an outage's length, its number of intervals and its start.
+    static const std::regex& outagePattern()
+    {
+        static const std::regex pattern(
+            R"(Outage of (.*? m?s)(?:, in ([0-9]+) intervals| so far| \(at (.*)\))?\.)");
+        return pattern;
+    }
+
     /// Whether the text has a number, ignoring the digits in the names of nodes, keys, requests,
     /// transactions and the like.
     static bool hasNumber(const std::string& text)

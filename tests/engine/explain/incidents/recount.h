@@ -130,8 +130,6 @@ private:
             {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned a stale value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
-        static const std::regex outage(
-            R"(Outage of (.*? m?s)(?:, in ([0-9]+) intervals| so far| \(at (.*)\))?\.?)");
         static const std::regex successes(
             "([0-9,]+) succeeded, with a median of (.*); the baseline is (.*).");
         static const std::regex aftermath(
@@ -160,17 +158,14 @@ private:
                 return name;
             }
         }
-        if (std::regex_match(sentence, found, outage)) {
+        if (std::regex_match(sentence, found, outagePattern())) {
             EXPECT_EQ(found[1], shown(Duration(m_figures.at("outage"))));
             const auto gaps = std::ranges::count_if(test::outagesOf(m_all), [&](const auto& each) {
-                return each.from < m_incident.range.to && each.to > m_incident.range.from;
+                const auto start = episodes::instantText(each.from, m_run.trace().about());
+                return each.from < m_incident.range.to && each.to > m_incident.range.from
+                    && (!found[3].matched || found[3] == start);
             });
             EXPECT_EQ(found[2].matched ? found[2].str() : "1", std::to_string(gaps));
-            EXPECT_TRUE(!found[3].matched
-                        || std::ranges::any_of(test::outagesOf(m_all), [&](const auto& each) {
-                               return episodes::instantText(each.from, m_run.trace().about())
-                                   == found[3].str();
-                           }));
             return "outage";
         }
         if (std::regex_match(sentence, found, longest)) {

@@ -4,6 +4,7 @@
 #include "engine/render/diagram/diagram_builder.h"
 #include "engine/render/diagram/step_labels.h"
 #include "engine/render/drawing/label.h"
+#include "engine/trace/capabilities.h"
 
 #include <map>
 #include <set>

@@ -35,7 +35,11 @@ QLabel* addErrorLabel(QWidget& field)
     label->setProperty("kind", "bad");
     label->setTextFormat(Qt::PlainText);
     label->setWordWrap(true);
-    label->setMinimumWidth(1); // a very long word must not widen the form
+    // A very long word must not widen the form. A minimum width of 1 would also prevent that, but a
+    // form would then reserve one line for each word.
+    auto policy = label->sizePolicy();
+    policy.setHorizontalPolicy(QSizePolicy::Ignored);
+    label->setSizePolicy(policy);
     QObject::connect(&field, &QObject::destroyed, label, &QObject::deleteLater);
     auto* layout = layoutContaining(field);
     int index = layout != nullptr ? layout->indexOf(&field) : 0;

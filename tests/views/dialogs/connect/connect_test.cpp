@@ -56,6 +56,24 @@ TEST(ConnectDialog, SaysWhatIsMissingBeforeItIsTried)
     EXPECT_TRUE(dialog.inputError().contains("/nowhere/a.pem"));
 }
 
+TEST(ConnectDialog, GrowsOnlyByTheLinesOfAnError)
+{
+    const common::theme::Theme theme;
+    ConnectDialog dialog(theme, {});
+    dialog.show();
+    const auto before = dialog.size();
+    QTest::keyClicks(&field(dialog, "file"), "/no/such/folder/of/an/operator/cluster.toml");
+    QCoreApplication::processEvents();
+    const auto* error = dialog.findChild<QLabel*>("fieldError");
+    ASSERT_NE(error, nullptr);
+    const int needed = error->heightForWidth(error->width());
+    EXPECT_GE(error->height(), needed);
+    EXPECT_LE(dialog.height(), before.height() + needed + 2 * error->fontMetrics().height());
+    field(dialog, "file").setText(QString(300, u'x'));
+    QCoreApplication::processEvents();
+    EXPECT_EQ(dialog.width(), before.width());
+}
+
 TEST(ConnectDialog, RemembersNoSecrets)
 {
     const common::theme::Theme theme;

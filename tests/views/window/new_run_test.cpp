@@ -320,7 +320,9 @@ TEST_F(NewRunForMessages, ManualSteppingBeginsWithoutARequest)
     auto& dialog = ask("paxos");
     choose(dialog, "mode", "Single-value");
     EXPECT_TRUE(dialog.scenario().endsWith("request propose blue\n"));
+    EXPECT_FALSE(dialog.findChild<QCheckBox*>("firstRequest")->isHidden());
     dialog.findChild<QCheckBox*>("manualStepping")->click();
+    EXPECT_TRUE(dialog.findChild<QCheckBox*>("firstRequest")->isHidden());
     pressRun(dialog);
     ASSERT_TRUE(testing_support::waitUntil(
         [&] { return run.snapshot().status.kind == session::Status::Kind::Manual; }));

@@ -251,7 +251,7 @@ void NewRunDialog::makeAdvancedFields()
     form->addRow(tr("Req&uest deadline"), m_clientDeadline);
     QWidget* previous = m_protocol;
     for (auto* next : std::initializer_list<QWidget*>{
-             m_regions, m_injectedBug, m_singleMessages, m_sendsRequest, m_manual, m_traffic,
+             m_regions, m_injectedBug, m_singleMessages, m_manual, m_sendsRequest, m_traffic,
              m_rate, m_unfold, m_seed, m_latency, m_timeout, m_clientDeadline, m_settings}) {
         setTabOrder(std::exchange(previous, next), next);
     }
@@ -307,8 +307,8 @@ QLayout* NewRunDialog::makeStartOptions()
     grid->setColumnMinimumWidth(0, 24);
     grid->setColumnStretch(1, 1);
     grid->addWidget(m_singleMessages, 0, 0, 1, 2);
-    grid->addWidget(m_sendsRequest, 1, 1);
-    grid->addWidget(m_manual, 2, 1);
+    grid->addWidget(m_manual, 1, 1);
+    grid->addWidget(m_sendsRequest, 2, 1);
     grid->addLayout(load, 3, 0, 1, 2);
     grid->addWidget(m_workloadLabel, 4, 1);
     return grid;
@@ -459,9 +459,9 @@ void NewRunDialog::proposeDefaults()
     m_workloadLabel->setEnabled(hasTraffic());
     m_rate->setEnabled(hasTraffic());
     m_manual->setEnabled(!hasTraffic());
-    m_sendsRequest->setEnabled(!hasTraffic() && !startsManually());
+    m_sendsRequest->setEnabled(!hasTraffic());
     m_sendsRequest->setText(tr("S&end a first request: %1").arg(escapeMnemonics(firstRequest())));
-    m_sendsRequest->setVisible(!firstRequest().isEmpty());
+    m_sendsRequest->setVisible(!firstRequest().isEmpty() && !startsManually());
     const auto usual = scenario::parser::Plan().settings;
     for (const auto& [field, time] : {std::pair(m_timeout, usual.clientTimeout),
                                       std::pair(m_clientDeadline, usual.clientPatience)}) {

@@ -158,7 +158,7 @@ public:
     /// Leaves the lesson. The reader plays freely, and the scenario's lines keep executing.
     void explore();
     /// Like explore(), but on a new branch without the scenario's lines and questions. Starts
-    /// playback.
+    /// playback, unless the reader is stepping manually through an attempt.
     void exploreFreely();
     /// If true, suspends the lesson and lets the run play on. If false, keeps the run from playing
     /// on by itself.

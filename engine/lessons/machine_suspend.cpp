@@ -84,7 +84,14 @@ void LessonMachine::explore()
 void LessonMachine::exploreFreely()
 {
     if (isNarrating()) {
-        setPlaying();
+        // Playback would decide all the choices that a manually stepped attempt has left open.
+        const bool isSteppedAttempt = m_stepsManually && !isOnLessonPath() && !m_transition;
+        setPlaying(!isSteppedAttempt);
+        if (isSteppedAttempt) {
+            // Manual stepping outlasts the attempt, but without the restrictions of a puzzle.
+            m_taskBeganStepping = false;
+            send({.kind = Command::StepManually, .number = 1});
+        }
         m_variant = PendingVariant::Nothing;
         setPhase(Phase::Exploring);
     }

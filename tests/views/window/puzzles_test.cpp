@@ -231,9 +231,15 @@ TEST_F(PuzzleWindow, AcceptsOnlyThePuzzlesChoicesUntilThePlayerLeaves)
     actOnNode("n2", QStringLiteral("Crash"));
     EXPECT_EQ(choiceCount(), 2U);
 
+    const auto attempted = run().eventCount();
     clickButton(window(), QStringLiteral("Explore freely"));
+    settle();
     EXPECT_EQ(stepper().allowed(), nullptr);
-    EXPECT_TRUE(testing_support::waitUntil([&] { return run().eventCount() > events + 10; }));
+    EXPECT_TRUE(stepper().isActive());
+    EXPECT_EQ(run().eventCount(), attempted);
+    window().actions()["byHand"]->trigger();
+    window().actions()["play"]->trigger();
+    EXPECT_TRUE(testing_support::waitUntil([&] { return run().eventCount() > attempted + 10; }));
 }
 
 TEST_F(PuzzleWindow, TheStartPageCountsOnlySolvedPuzzles)

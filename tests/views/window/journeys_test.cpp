@@ -142,6 +142,54 @@ INSTANTIATE_TEST_SUITE_P(Shipped, JourneyInEachProtocol,
                                          "partitioning", "load_balancer"),
                          [](const auto& info) { return std::string(info.param); });
 
+TEST_F(Journey, AClickCutsABusyLinkAndSelectsAMessageOnlyInAPause)
+{
+    using render::HitTarget;
+    startNewRun("two_phase_commit", Start::UnderLoad);
+    auto& nodes = child<panels::topology::Topology>();
+    QPoint at;
+    // Finds a point at which a message covers the link between the coordinator and a participant.
+    const auto findCoveredLink = [&] {
+        auto links = nodes.drawing();
+        std::erase_if(links.items, [](const auto& item) {
+            return item.hitTarget.kind == HitTarget::Kind::Flight;
+        });
+        for (at.setY(0); at.y() < nodes.height(); at.ry() += 6) {
+            for (at.setX(0); at.x() < nodes.width() / 2; at.rx() += 6) {
+                const render::Point point{double(at.x()), double(at.y())};
+                const auto link = links.hitTest(point, 1);
+                if (link.kind == HitTarget::Kind::Link && !isClient(link.node)
+                    && !isClient(link.peer)
+                    && nodes.drawing().hitTest(point, 5).kind == HitTarget::Kind::Flight) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    };
+    ASSERT_TRUE(waitUntil(findCoveredLink));
+    QTest::mouseClick(&nodes, Qt::LeftButton, {}, at);
+    EXPECT_FALSE(run().cursor().message());
+    ASSERT_TRUE(waitUntil([this] { return bool(lastEventOf(trace::Kind::Cut)); }));
+
+    clickButtonAtOnce("Repair all");
+    pressKeyOf("play");
+    settle();
+    const auto cut = lastEventOf(trace::Kind::Cut);
+    ASSERT_TRUE(waitUntil([&] {
+        if (findCoveredLink()) {
+            return true;
+        }
+        pressKeyOf("step");
+        settle();
+        return false;
+    }));
+    QTest::mouseClick(&nodes, Qt::LeftButton, {}, at);
+    settle();
+    EXPECT_TRUE(run().cursor().message());
+    EXPECT_EQ(lastEventOf(trace::Kind::Cut), cut);
+}
+
 TEST_F(Journey, APresentedCommitLeavesTheParticipantsInDoubt)
 {
     startNewRun("two_phase_commit", Start::Manually);

@@ -322,7 +322,18 @@ QString Topology::shownName(NodeId node) const
 
 HitTarget Topology::subjectAt(QPointF at) const
 {
-    return m_board->showsPreview() ? HitTarget{} : m_drawing->hitTest({at.x(), at.y()}, 5);
+    constexpr double slack = 5;
+    if (m_board->showsPreview()) {
+        return {};
+    }
+    const auto subject = m_drawing->hitTest({at.x(), at.y()}, slack);
+    if (subject.kind != HitTarget::Kind::Flight || m_offersMessages) {
+        return subject;
+    }
+    auto withoutMessages = *m_drawing;
+    std::erase_if(withoutMessages.items,
+                  [](const auto& item) { return item.hitTarget.kind == HitTarget::Kind::Flight; });
+    return withoutMessages.hitTest({at.x(), at.y()}, slack);
 }
 
 bool Topology::isCut(NodeId from, NodeId to) const

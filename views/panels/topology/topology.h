@@ -69,6 +69,9 @@ public:
     /// lesson's stage selects the pictures.
     void setPresented(bool presented);
 
+    /// While messages are not offered, the pointer reaches the link below a message.
+    void setOffersMessages(bool offers) { m_offersMessages = offers; }
+
     /// Shows or hides the legend, which explains all symbols.
     void showLegend(bool shown);
     [[nodiscard]] bool isLegendShown() const;
@@ -157,6 +160,7 @@ private:
     VisibleParts m_parts = VisibleParts::Both;
     QToolButton* m_boardSwitch = nullptr;
     bool m_isPresented = false;
+    bool m_offersMessages = true;
     render::Zoom m_zoom;
     render::Rect m_area; ///< the area of the nodes; the board has the rest
     BoardView* m_board;

@@ -75,6 +75,15 @@ void ClusterPanel::connectBoard(WindowCommands& commands)
 void ClusterPanel::connectFaults(FaultCommands& faults)
 {
     using panels::topology::Topology;
+    // In real time, messages pass too quickly to be clicked, and would keep a busy link from being
+    // cut.
+    using common::run::PlaybackController;
+    connect(&m_shared.playback, &PlaybackController::changed, this, [this] {
+        const auto& playback = m_shared.playback;
+        const bool isSlowMotion =
+            playback.pace() < PlaybackController::realPace && !playback.followsRealNodes();
+        m_view.setOffersMessages(!playback.isPlaying() || isSlowMotion);
+    });
     connect(&m_view, &Topology::clockDialogRequested, this, [this, &faults](NodeId node) {
         m_shared.cursor.setNode(node);
         faults.askClock();

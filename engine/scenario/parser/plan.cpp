@@ -327,6 +327,9 @@ Result<PlanPtr> withPlannedLines(std::shared_ptr<Plan> plan)
     return PlanPtr(std::move(plan));
 }
 
+constexpr std::string_view receiverBeforeLength =
+    "expected 'to' and the name of a node before 'for'";
+
 /// Returns the repair request that is sent at the end of a request's `for`.
 Result<faults::actions::Request>
 endOfRequest(const Plan& plan, const faults::actions::Request& request, SourcePosition where)
@@ -338,9 +341,18 @@ endOfRequest(const Plan& plan, const faults::actions::Request& request, SourcePo
     }
     // A role or a query could select another node when the fault ends.
     if (!request.to || request.to->query || !plan.about.names().find(request.to->source.text)) {
-        return fail("expected 'to' and the name of a node before 'for'", where.line, where.column);
+        return fail(std::string(receiverBeforeLength), where.line, where.column);
     }
     return std::move(*repair);
+}
+
+/// Returns true for a protocol's own fault whose `for` was read as a part of its body, because no
+/// receiver precedes it. For example: `request slow 10 for 1s`.
+bool hasLengthInBody(const Plan& plan, const Act& act)
+{
+    const auto* request = std::get_if<faults::actions::Request>(&act);
+    return request != nullptr && request->body.text.find(" for ") != std::string::npos
+        && repairOfRequest(*request, repairRequestsOf(plan.about.card));
 }
 
 } // namespace
@@ -358,6 +370,9 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             const auto request = requestSuggestion(planned.text, plan.about.card);
             auto error = bound.error();
             error.message += request.empty() ? "" : "; " + request;
+            if (hasLengthInBody(plan, *act)) {
+                error.message = receiverBeforeLength;
+            }
             return error;
         }
         if (const auto* request = std::get_if<faults::actions::Request>(act);

@@ -156,8 +156,10 @@ TEST(FaultWithLength, EndsAProtocolsOwnFaultWithItsRequest)
     };
     EXPECT_EQ(errorOf("drain b1 to lb1 for 1s"),
               "'drain b1' is not a fault that can end; remove 'for'");
-    EXPECT_EQ(errorOf("slow 10 to (id == b1) for 1s"),
-              "expected 'to' and the name of a node before 'for'");
+    for (const auto* request :
+         {"slow 10 to (id == b1) for 1s", "slow 10 for 1s", "slow 10 for 1s to b1"}) {
+        EXPECT_EQ(errorOf(request), "expected 'to' and the name of a node before 'for'") << request;
+    }
     EXPECT_THAT(errorOf("slow 10 to b1 for 1s every 2s times 2"),
                 testing::StartsWith("'every' is only allowed"));
 }

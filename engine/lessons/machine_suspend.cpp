@@ -87,13 +87,14 @@ void LessonMachine::exploreFreely()
         // Playback would decide all the choices that a manually stepped attempt has left open.
         const bool isSteppedAttempt = m_stepsManually && !isOnLessonPath() && !m_transition;
         setPlaying(!isSteppedAttempt);
-        if (isSteppedAttempt) {
-            // Manual stepping outlasts the attempt, but without the restrictions of a puzzle.
-            m_taskBeganStepping = false;
+        m_variant = PendingVariant::Nothing;
+        // Manual stepping lasts until the return to the lesson, without a puzzle's restrictions.
+        const bool keepsStepping = isSteppedAttempt && std::exchange(m_taskBeganStepping, false);
+        setPhase(Phase::Exploring);
+        if (keepsStepping) {
+            m_taskBeganStepping = true;
             send({.kind = Command::StepManually, .number = 1});
         }
-        m_variant = PendingVariant::Nothing;
-        setPhase(Phase::Exploring);
     }
 }
 
@@ -228,6 +229,9 @@ void LessonMachine::returnToLesson()
         send({.kind = Command::FollowScript, .number = 1});
     }
     left.returns = true;
+    if (m_phase == Phase::Exploring && m_taskBeganStepping) {
+        resetAttempt();
+    }
     setPhase(Phase::Moving);
     finishReturn();
 }

@@ -242,6 +242,16 @@ TEST_F(PuzzleWindow, AcceptsOnlyThePuzzlesChoicesUntilThePlayerLeaves)
     EXPECT_TRUE(testing_support::waitUntil([&] { return run().eventCount() > attempted + 10; }));
 }
 
+TEST_F(PuzzleWindow, ManualSteppingEndsWithTheReturnFromExploring)
+{
+    ASSERT_NO_FATAL_FAILURE(openPuzzle("two_leaders"));
+    choose("fire n1 election");
+    clickButton(window(), QStringLiteral("Explore freely"));
+    ASSERT_TRUE(stepper().isActive());
+    window().actions()["lesson"]->trigger();
+    EXPECT_TRUE(testing_support::waitUntil([&] { return !stepper().isActive(); }));
+}
+
 TEST_F(PuzzleWindow, TheStartPageCountsOnlySolvedPuzzles)
 {
     const auto cardOfPuzzles = [this] {

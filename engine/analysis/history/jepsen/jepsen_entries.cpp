@@ -103,7 +103,7 @@ Result<void> readEntries(describe::TextSource source,
         return taken;
     }
     return JepsenLog::hasLoggerLine(beginning)
-        ? fail("this log has no operations: expected lines like '0 :invoke :read nil'")
+        ? fail("this log has no operations: expected lines like '0 :invoke :read nil'", 1)
         : takeMaps(std::string_view(beginning), takeMap); // reports the syntax error
 }
 

@@ -253,7 +253,7 @@ TEST(JepsenInputs, ALogIsKnownWhereverItsFirstOperationStands)
         EXPECT_THAT(readBack(log + operations), ElementsAre("7: write 2"));
     }
     EXPECT_THAT(readBack("INFO  jepsen.db - no node came up\n"),
-                ElementsAre(HasSubstr("this log has no operations")));
+                ElementsAre(testing::StartsWith("line 1: this log has no operations")));
     EXPECT_THAT(readBack("7 :invoke :read nil\n7 :ok :read [1 2"),
                 ElementsAre(testing::StartsWith("line 2: expected an EDN value")));
     // A map that quotes a log's line is no log.

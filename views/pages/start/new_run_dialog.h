@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/core/time.h"
 #include "views/common/theme/theme.h"
 
 #include <QCheckBox>

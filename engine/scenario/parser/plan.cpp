@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/faults/actions/regions.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/modules/modules.h"
 #include "engine/node/loss.h"
 #include "engine/node/parameters.h"
@@ -351,8 +352,14 @@ endOfRequest(const Plan& plan, const faults::actions::Request& request, SourcePo
 bool hasLengthInBody(const Plan& plan, const Act& act)
 {
     const auto* request = std::get_if<faults::actions::Request>(&act);
-    return request != nullptr && request->body.text.find(" for ") != std::string::npos
-        && repairOfRequest(*request, repairRequestsOf(plan.about.card));
+    if (request == nullptr || !repairOfRequest(*request, repairRequestsOf(plan.about.card))) {
+        return false;
+    }
+    auto rest = faults::actions::splitVerb(request->body.text);
+    while (rest.word != "for" && !rest.arguments.empty()) {
+        rest = faults::actions::splitVerb(rest.arguments);
+    }
+    return rest.word == "for";
 }
 
 } // namespace

@@ -108,9 +108,16 @@ TEST_F(MessageDiagramWindow, CopiesWhatIsOnTheScreenWithOrWithoutClients)
 {
     start("cluster two_phase_commit\nrun 1ms\nrequest transact [write a 1, write b 1]\n",
           std::chrono::milliseconds(100));
-    const auto whole = copyPicture();
+    QImage whole;
+    QImage again;
+    // The window's layout can still resize the canvas, and a picture has the size of the canvas.
+    for (QSize size; std::exchange(size, canvas().size()) != canvas().size();) {
+        settle();
+        whole = copyPicture();
+        again = copyPicture();
+    }
     EXPECT_GT(whole.width(), canvas().width());
-    EXPECT_EQ(copyPicture(), whole);
+    EXPECT_EQ(again, whole);
     window().actions()["copyClients"]->trigger();
     EXPECT_NE(copyPicture(), whole);
 

@@ -607,7 +607,8 @@ private:
             if (input->inputMode() == QInputDialog::IntInput) {
                 input->setIntValue(static_cast<int>(m_dice.below(run().eventCount() + 1)));
             } else if (m_dice.chance(0.5)) {
-                input->setTextValue(anyOf(std::array{"3s", "300ms", "<h1>a & b</h1>", "heal"}));
+                input->setTextValue(
+                    anyOf(std::array{"3s", "300ms", "<h1>a & b</h1>", "heal", "file:///site"}));
             }
             input->accept();
             if (input->isVisible()) {

@@ -559,7 +559,6 @@
 {"snapshot, last piece", "snapshot, last chunk"},
 {"transaction {} blocked a key on {}", "transaction {} held a lock on {}"},
 {"under way", "in progress"},
-{"use {} then {}", "transact on {}, then {}"},
 {"{} aborts its part of transaction {}. {} has told it the decision, so it frees the locks.", "{} aborts its part of transaction {}. {} has sent the decision, so it releases the locks."},
 {"{} aborts transaction {} alone. It has not voted, and {} has been silent about it for twice the time that work may take.", "{} unilaterally aborts transaction {}. It has not voted, and {} has sent nothing about it for twice the work timeout."},
 {"{} aborts transaction {} in place of the coordinator. Neither it nor anybody who answered knows that all agreed.", "{} aborts transaction {} in place of the coordinator. No participant that it could reach has pre-committed."},

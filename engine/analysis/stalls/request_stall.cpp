@@ -154,7 +154,9 @@ public:
         }
         if (hasError && m_request.hasResponse() && m_path.failure) {
             if (auto stall = stallOfFailure()) {
-                return std::move(*stall);
+                return std::move(time > Duration::zero() && follows(largest->stall, *stall)
+                                     ? largest->stall
+                                     : *stall);
             }
         }
         // As in mainCauseOf(), a reason explains a request if it accounts for over a third of the
@@ -264,6 +266,16 @@ private:
             return same->stall;
         }
         return stall;
+    }
+
+    /// Returns true if the request waited in the stall that made it fail, and then in `later`. For
+    /// example, a saga gives up on a step after 300 ms, and then waits 9 s for the compensation.
+    [[nodiscard]] bool follows(const Stall& later, const Stall& failure) const
+    {
+        return !later.hasSameReason(failure)
+            && std::ranges::any_of(m_shares, [&](const StallShare& each) {
+                   return each.stall.hasSameReason(failure) && each.stall.from < later.from;
+               });
     }
 
     /// Returns a capacity stall if the request was shed, or was slow and spent most of its time on

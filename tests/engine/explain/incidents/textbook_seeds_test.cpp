@@ -127,6 +127,8 @@ std::vector<TextbookFailure> textbookFailures()
          "noOrchestrator", [](Probe p) { return p.running("orchestrator") == 0; }},
         {"StepAfterThePivotRetries", "saga" + trips, "at {0} crash mail for {1}", "retryAfterPivot",
          [](Probe p) { return p.running("mail") == 0; }, 1500ms},
+        {"CompensationWaits", "saga" + trips, "at {0} crash flights for {1}", "compensationWait",
+         [](Probe p) { return p.running("flights") == 0; }, 700ms},
         {"ChoreographedServiceIsPaused", "saga mode=choreographed" + trips,
          "at {0} pause mail for {1}", "stepWait", [](Probe p) { return p.running("mail") == 0; },
          300ms},

@@ -12,6 +12,7 @@
 #include "views/pages/compare/compare_page.h"
 #include "views/pages/lesson/lesson_player.h"
 #include "views/panels/operations/operations_view.h"
+#include "views/window/commands/opening/file_commands.h"
 
 #include <QClipboard>
 #include <QTableView>
@@ -442,6 +443,18 @@ TEST_F(Journey, NewRunProposesWhatEachVariantNeedsAndRemembersTheChoices)
     }
     startNewRun("raft", Start::Manually);
     EXPECT_TRUE(openDialog<pages::start::NewRunDialog>("newRun").startsManually());
+}
+
+TEST_F(Journey, ASteppedRunHasUnsavedWorkOnlyAfterTheFirstAct)
+{
+    const auto& files = *window().findChild<FileCommands*>();
+    for (const auto* protocol : {"raft", "paxos", "saga", "replication", "partitioning",
+                                 "load_balancer", "two_phase_commit"}) {
+        startNewRun(protocol, Start::Manually);
+        ASSERT_FALSE(files.hasUnsavedWork()) << protocol;
+    }
+    press(Qt::Key_Return);
+    EXPECT_TRUE(files.hasUnsavedWork());
 }
 
 TEST_F(Journey, ThePaletteFindsACommandByItsUsualName)

@@ -213,6 +213,19 @@ void StartCommands::playPastLastLine()
     }
 }
 
+/// Switches a new run to manual stepping, and lets its nodes start for `startUp`.
+void StartCommands::beginManualStepping(Duration startUp)
+{
+    auto& session = m_shared.run.session();
+    m_shared.playback.setManual(true);
+    // The switch finishes the nodes' first disk syncs with acts, which are not the user's work.
+    session.catchUp();
+    m_files.markSaved();
+    if (startUp > Duration::zero()) {
+        session.runFor(startUp);
+    }
+}
+
 void StartCommands::askNewRun()
 {
     auto* dialog = new pages::start::NewRunDialog(m_shared.services.protocols, &m_window);
@@ -228,10 +241,7 @@ void StartCommands::askNewRun()
                 if (dialog->hasTraffic()) {
                     playUnderLoad();
                 } else if (dialog->startsManually()) {
-                    m_shared.playback.setManual(true);
-                    if (dialog->startUp() > Duration::zero()) {
-                        m_shared.run.session().runFor(dialog->startUp());
-                    }
+                    beginManualStepping(dialog->startUp());
                 } else {
                     playSingleMessages();
                 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/core/time.h"
 #include "views/pages/start/start_page.h"
 #include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/file_commands.h"
@@ -47,6 +48,7 @@ private:
     void askNewRun();
     /// Like startScenario(), but does not play the run.
     bool openScenario(const QString& scenario);
+    void beginManualStepping(Duration startUp);
     void playUnderLoad();
     void playSingleMessages();
     void playPastLastLine();

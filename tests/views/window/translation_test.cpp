@@ -2,6 +2,7 @@
 
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/real_lesson.h"
+#include "tests/views/window/real_window.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/window/lesson/scenario_translation.h"
@@ -11,7 +12,9 @@
 #include <QFile>
 #include <QLibraryInfo>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTemporaryDir>
+#include <QToolButton>
 #include <QTranslator>
 #include <QXmlStreamReader>
 
@@ -115,6 +118,32 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     QCoreApplication::removeTranslator(&chinese);
     EXPECT_EQ(text(Is::RunningAtPace), "Running at ×1/20 speed");
     EXPECT_EQ(text(Is::Stopped, "n1.term == 3"), "Stopped: n1.term == 3");
+}
+
+/// Installs the Chinese translation before a window is made.
+struct ChineseTranslator
+{
+    ChineseTranslator()
+    {
+        EXPECT_TRUE(translator.load(QStringLiteral(":/translations/lightcone_zh_CN.qm")));
+        QCoreApplication::installTranslator(&translator);
+    }
+
+    QTranslator translator;
+};
+
+class ChineseWindow : public ChineseTranslator, public RealWindow
+{
+};
+
+TEST_F(ChineseWindow, ButtonsDoNotShowTheMnemonicsOfMenus)
+{
+    QStringList texts;
+    for (const auto* button : window().findChildren<QToolButton*>()) {
+        texts.append(button->text());
+    }
+    EXPECT_TRUE(texts.contains("手动单步"));
+    EXPECT_EQ(texts.filter(QRegularExpression(R"(\([A-Z]\))")).join(", ").toStdString(), "");
 }
 
 void checkText(const ScenarioTranslation& translation, const std::string& file,

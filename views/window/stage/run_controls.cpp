@@ -132,6 +132,8 @@ QLayout* RunControls::makeMessageRow()
     connect(m_sendSample, &QToolButton::clicked, this, &RunControls::sendFirstSample);
     auto* row = makeControlRow();
     row->addWidget(m_sendSample, 8);
+    // Qt would keep the "(M)" that a Chinese menu text has for its mnemonic.
+    m_actions["byHand"]->setIconText(ActionRegistry::plainText(*m_actions["byHand"]));
     row->addWidget(makeButton(m_actions["byHand"], Qt::ToolButtonTextOnly), 7);
     for (const auto* id : {"traffic", "byHand"}) {
         connect(m_actions[id], &QAction::changed, this, [this] {

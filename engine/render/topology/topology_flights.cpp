@@ -5,6 +5,7 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <array>
@@ -200,6 +201,18 @@ private:
         return shareOf(flight, m_moment.now) * (isCut ? shareBeforeCut : 1);
     }
 
+    /// Returns true if nothing says that the message is still in flight. A log can lack an arrival,
+    /// and a real node that has gone down does not report what it received last.
+    [[nodiscard]] bool hasUnknownOutcome(const trace::InFlightMessage& flight) const
+    {
+        const auto& about = m_canvas.context.about;
+        if (about.origin == trace::realNodesOrigin) {
+            const auto* receiver = m_canvas.context.state.node(flight.to);
+            return receiver != nullptr && receiver->life == trace::Life::Crashed;
+        }
+        return flight.due == Instant::max() && trace::capabilitiesOf(about).readsLines;
+    }
+
     /// Puts the messages of busy links into streams, and returns the others.
     std::vector<VisibleMessage> messagesOutsideStreams()
     {
@@ -210,11 +223,8 @@ private:
         }
         const bool load = m_requestStatuses.isUnderLoad();
         std::vector<VisibleMessage> sights;
-        const bool isLog = trace::capabilitiesOf(m_canvas.context.about).readsLines;
         for (const auto& flight : flights) {
-            // A log that lacks an arrival does not say that the message is still on its way.
-            if (isLog && flight.due == Instant::max()
-                && flight.message != m_canvas.context.state.event) {
+            if (hasUnknownOutcome(flight) && flight.message != m_canvas.context.state.event) {
                 continue;
             }
             const bool busy = !flight.held && !isEmphasised(flight)

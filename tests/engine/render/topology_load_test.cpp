@@ -1,6 +1,7 @@
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/topology/topology.h"
 #include "engine/render/topology/topology_load.h"
+#include "engine/trace/origins.h"
 #include "tests/engine/render/cluster.h"
 
 #include <gtest/gtest.h>
@@ -204,6 +205,32 @@ TEST_F(Busy, ClientsThatShareACardShareALink)
         }
     }
     EXPECT_EQ(ends.size(), 1U);
+}
+
+TEST(Topology, AMessageToARealNodeThatIsDownIsNotShownInFlight)
+{
+    auto state = sample::cluster(); // Message 1 goes to n1, which has crashed.
+    state.event = EventId(9);
+    auto about = sample::about(5);
+    const auto shownMessages = [&] {
+        TopologyOptions options;
+        options.width = 1000;
+        options.height = 420;
+        options.now = state.now;
+        std::set<EventId> messages;
+        for (const auto& item :
+             drawTopology(about, state, nullptr, options, FixedMeasure()).items) {
+            if (item.hitTarget.kind == HitTarget::Kind::Flight) {
+                messages.insert(item.hitTarget.event);
+            }
+        }
+        return messages;
+    };
+    EXPECT_EQ(shownMessages(), (std::set{EventId(1), EventId(3), EventId(5)}));
+    about.origin = trace::realNodesOrigin;
+    EXPECT_EQ(shownMessages(), (std::set{EventId(3), EventId(5)}));
+    state.event = EventId(1);
+    EXPECT_TRUE(shownMessages().contains(EventId(1))) << "the cursor is at its send";
 }
 
 TEST(Owners, OfOneKindDifferInColour)

@@ -8,7 +8,10 @@ namespace lightcone::trace {
 Capabilities capabilitiesOf(const RunInfo& about)
 {
     const std::string_view origin = about.origin;
-    if (origin == realNodesOrigin || origin.starts_with(continuedOrigin)) {
+    if (origin == realNodesOrigin) {
+        return {.seesStart = false, .seesLastDeliveries = false};
+    }
+    if (origin.starts_with(continuedOrigin)) {
         return {.seesStart = false};
     }
     if (origin == programsOrigin) {

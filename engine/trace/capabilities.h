@@ -17,6 +17,8 @@ struct Capabilities
     /// False if the source cannot tell why a member does not respond. The trace then records a Gap,
     /// and the member counts as crashed, without a state, until it responds again.
     bool seesCrashes = true;
+    /// False if a node that goes down can fail to report the last messages that it received.
+    bool seesLastDeliveries = true;
     bool seesCauses = true; ///< false if the cause of a message is guessed or missing
     /// False if states are polled, so that a node's log is only partly known.
     bool seesEachState = true;

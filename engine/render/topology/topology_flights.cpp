@@ -5,7 +5,6 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
-#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <array>
@@ -135,6 +134,7 @@ public:
         : m_canvas(wiring)
         , m_options(wiring.context.options)
         , m_highlights(wiring.context.highlights)
+        , m_capabilities(trace::capabilitiesOf(wiring.context.about))
         , m_moment(m_options.momentOfMessages(wiring.context.state))
         , m_requestStatuses(wiring.context.about, wiring.trace, m_moment.event, m_moment.now)
     {
@@ -205,12 +205,11 @@ private:
     /// and a real node that has gone down does not report what it received last.
     [[nodiscard]] bool hasUnknownOutcome(const trace::InFlightMessage& flight) const
     {
-        const auto& about = m_canvas.context.about;
-        if (about.origin == trace::realNodesOrigin) {
+        if (!m_capabilities.seesLastDeliveries) {
             const auto* receiver = m_canvas.context.state.node(flight.to);
             return receiver != nullptr && receiver->life == trace::Life::Crashed;
         }
-        return flight.due == Instant::max() && trace::capabilitiesOf(about).readsLines;
+        return flight.due == Instant::max() && m_capabilities.readsLines;
     }
 
     /// Puts the messages of busy links into streams, and returns the others.
@@ -503,6 +502,7 @@ private:
     LinkCanvas& m_canvas;
     const TopologyOptions& m_options;
     const HighlightSet& m_highlights;
+    trace::Capabilities m_capabilities;
     ReplayMoment m_moment;
     RequestStatusFinder m_requestStatuses;
     std::list<trace::InFlightMessage> m_ended{};

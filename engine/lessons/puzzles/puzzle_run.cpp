@@ -22,9 +22,10 @@ Result<scenario::parser::PlanPtr> planOfPuzzle(const scenario::parser::Scenario&
     if (plan && injectedBugOf(**plan) == nullptr) {
         return fail("expected 'mistake=NAME' in the cluster line of a puzzle");
     }
-    return !plan || protocol == PuzzleRun::Protocol::WithBug
-        ? plan
-        : preparePlan(*scenario, {{"mistake", "none"}});
+    if (!plan || protocol == PuzzleRun::Protocol::WithBug) {
+        return plan;
+    }
+    return preparePlan(*scenario, {{"mistake", "none"}});
 }
 
 } // namespace

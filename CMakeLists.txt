@@ -1,7 +1,4 @@
-cmake_minimum_required(VERSION 3.23)
-if(POLICY CMP0167)
-    cmake_policy(SET CMP0167 NEW) # Boost is found by its own configuration
-endif()
+cmake_minimum_required(VERSION 4.4)
 project(lightcone VERSION 0.8.0 LANGUAGES CXX)
 if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
     message(FATAL_ERROR "Lightcone needs Linux, but this is ${CMAKE_SYSTEM_NAME}.")

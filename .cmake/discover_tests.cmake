@@ -4,7 +4,7 @@
 # In: program, name, label (overrides the file's), environment,
 # slowness (a factor for time limits).
 
-cmake_policy(VERSION 3.23)
+cmake_policy(VERSION 4.4)
 
 if(NOT EXISTS "${program}")
     add_test("${name}.not_built" "${program}")

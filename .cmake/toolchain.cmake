@@ -1,6 +1,13 @@
 # Flags, the compiler cache and the linker: what every target shares.
 
-set(CMAKE_CXX_STANDARD 20)
+set(oldest_GNU 16)
+set(oldest_Clang 22)
+if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${oldest_${CMAKE_CXX_COMPILER_ID}}")
+    message(FATAL_ERROR "Lightcone needs GCC ${oldest_GNU} or Clang ${oldest_Clang}, but "
+                        "${CMAKE_CXX_COMPILER} has the version ${CMAKE_CXX_COMPILER_VERSION}.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -42,8 +49,8 @@ add_compile_options(-Wall -Wextra -Wpedantic -ffp-contract=off)
 add_compile_options(-fPIC -fno-semantic-interposition -fvisibility-inlines-hidden)
 string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,-Bsymbolic-functions")
 
-# GCC 14 reports reads of a std::optional that the code has just tested. Older ones keep the check.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 14)
+# GCC reports reads of a std::optional that the code has just tested.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options(-Wno-maybe-uninitialized)
 endif()
 

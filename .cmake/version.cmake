@@ -1,7 +1,7 @@
 # Writes the one source that knows the commit; see app/common/version.h. The file changes only if the commit
 # does. Run as: cmake -DSOURCE=FOLDER -DVERSION=NUMBER -DOUTPUT=FILE -P version.cmake
 
-cmake_minimum_required(VERSION 3.23)
+cmake_minimum_required(VERSION 4.4)
 
 # With --git-dir, git does not mistake a repository around the sources for ours.
 execute_process(COMMAND git "--git-dir=${SOURCE}/.git" rev-parse --verify --short=7 HEAD

@@ -13,12 +13,12 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    container: debian:13 # its Emscripten is new enough
+    container: debian:12
     timeout-minutes: 60
     steps:
       - run: apt-get update && apt-get install -y git ca-certificates
       - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/prepare
       - run: installer/web
       - run: cmake --preset release -DLIGHTCONE_WINDOW=OFF -DLIGHTCONE_TESTS=OFF
       - run: cmake --build --preset release

@@ -1,9 +1,6 @@
 # What installer/setup asks CMake on a system without apt. The answers are two files in the build
 # folder: `missing` has a name on each line, and `plugins` the folder of Qt's plug-ins.
-cmake_minimum_required(VERSION 3.23)
-if(POLICY CMP0167)
-    cmake_policy(SET CMP0167 NEW) # as in the build
-endif()
+cmake_minimum_required(VERSION 4.4)
 project(lightcone_probe LANGUAGES CXX)
 
 set(LIGHTCONE_WINDOW ON)

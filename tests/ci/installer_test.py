@@ -131,12 +131,18 @@ class WithoutApt(unittest.TestCase):
     def test_without_its_tools_it_lists_what_it_could_not_look_for(self):
         self.hide_programs("ninja", "c++", "g++", "clang++")
         self.environment.pop("CXX", None)
-        self.stand_in(self.bin / "cmake", 'echo cmake version 3.22.1; [ "$1" = --version ]')
-        self.assertEqual(self.lacking("run"), ["CMake 3.23", "a C++ compiler", "Ninja"])
+        self.stand_in(self.bin / "cmake", 'echo cmake version 4.3.9; [ "$1" = --version ]')
+        self.assertEqual(self.lacking("run"), ["CMake 4.4", "a C++ compiler", "Ninja"])
         self.assertRegex(self.said, r"looked for: POSIX threads, .*, zstd, .*, Qt's lrelease\.\n")
         self.hide_programs("cmake")
-        self.assertIn("CMake 3.23", self.lacking("setup", "--check", status=1))
+        self.assertIn("CMake 4.4", self.lacking("setup", "--check", status=1))
         self.assertIn("Google Benchmark", self.said)
+
+    def test_an_old_compiler_is_named(self):
+        self.environment.pop("CXX", None)
+        self.stand_in(self.bin / "c++", '[ "$1" != -dumpversion ] || exec echo 15.2.0\n'
+                                        f'exec "{PROGRAMS["c++"]}" "$@"')
+        self.assertEqual(self.lacking("run"), ["GCC 16"])
 
     def test_a_missing_plugin_is_named_and_stops_nothing(self):
         with open(self.tree / "installer/packaging/qt-plugins", "a") as file:

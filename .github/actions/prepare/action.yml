@@ -11,3 +11,5 @@ runs:
       with:
         micromamba-binary-path: /usr/local/bin/micromamba
         init-shell: none
+    - run: .ci/toolchain
+      shell: bash

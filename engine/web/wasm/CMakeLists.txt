@@ -1,13 +1,13 @@
 # The engine of playable pages: one WebAssembly file for each protocol. installer/web builds it with
 # Emscripten. It is a project of its own, because it has neither threads nor files nor modules.
-cmake_minimum_required(VERSION 3.23)
+cmake_minimum_required(VERSION 4.4)
 project(lightcone_web_engine LANGUAGES CXX)
 if(NOT EMSCRIPTEN)
     message(FATAL_ERROR "This folder needs Emscripten: run installer/web.")
 endif()
 cmake_path(SET root NORMALIZE "${PROJECT_SOURCE_DIR}/../../..")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_UNITY_BUILD ON)

@@ -125,9 +125,8 @@ private:
 
 bool names(const Assignments& assignments, std::string_view name)
 {
-    return std::ranges::count(assignments, name,
-                              [](const auto& each) { return std::string_view(each.first); })
-        != 0;
+    return std::ranges::contains(assignments, name,
+                                 [](const auto& each) { return std::string_view(each.first); });
 }
 
 /// Adds defaults for the parameters that `given` does not set: the card's values for real nodes,

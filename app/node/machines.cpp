@@ -233,7 +233,7 @@ std::vector<std::string> placementWarnings(const node::Setup& setup,
     for (const auto& machine : machines) {
         Lines names;
         for (const auto& member : machine.members) {
-            if (std::ranges::count(counted, member.id) != 0) {
+            if (std::ranges::contains(counted, member.id)) {
                 names.push_back(member.name);
             }
         }

@@ -546,7 +546,7 @@ bool needsWholeValue(const std::string& option, const std::string& value)
 {
     if (option == "member") { // A member's name may be "password".
         const auto addresses = value.substr(value.find('=') + 1);
-        return withoutPassword(addresses) == addresses && value.find('@') == std::string::npos
+        return withoutPassword(addresses) == addresses && !value.contains('@')
             && real::cluster::parseAddress(addresses.substr(0, addresses.find(',')));
     }
     std::error_code ignored;

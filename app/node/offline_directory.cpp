@@ -62,7 +62,7 @@ OfflineDirectory readOffline(const RepairOptions& repair)
     }
     std::erase_if(offline.members,
                   [&](const auto& each) { return std::ranges::count(roster.removed, each.id); });
-    offline.removed = std::ranges::count(roster.removed, settings.self) != 0;
+    offline.removed = std::ranges::contains(roster.removed, settings.self);
     const auto& protocol = *settings.protocol;
     const auto& disk = *offline.data.recovered.disk;
     offline.parameters = real::cluster::fixedParametersOf(protocol, *settings.setup);

@@ -501,7 +501,7 @@ std::string otherMembersText(const RepairOptions& repair,
                     real::cluster::membersText(now));
     auto leaving = before;
     std::erase_if(leaving.members, [&](const auto& each) {
-        return std::ranges::count(now.members, each.name, &real::cluster::MemberAddress::name) != 0;
+        return std::ranges::contains(now.members, each.name, &real::cluster::MemberAddress::name);
     });
     if (!leaving.members.empty()) {
         text += fmt::format("The cluster also loses all keys that are stored only on {}: save "

@@ -147,7 +147,7 @@ Result<Duration> parseDuration(std::string_view text)
         takeFront(fraction, 1);
         takeFront(text, text.find_first_not_of(' '));
         const auto size = sizeOfUnit(takeFront(text, text.find_first_of(digits)));
-        if (size == 0 || size >= larger || fraction.find('.') != std::string_view::npos
+        if (size == 0 || size >= larger || fraction.contains('.')
             || (whole.empty() && fraction.empty())) {
             return fail("expected a duration such as 20ms, 1.5s or 300us, found '" + shown + "'");
         }

@@ -20,7 +20,7 @@ Bytes bytesOf(const Value& value)
 /// Appends a step to a path. Quotes a step that contains a dot, as Value::findPath() expects.
 std::string joined(const std::string& path, const std::string& step)
 {
-    const bool plain = !step.empty() && step.find('.') == std::string::npos && step.front() != '"';
+    const bool plain = !step.empty() && !step.contains('.') && step.front() != '"';
     const auto shown = plain ? step : describe::quoted(step);
     return path.empty() ? shown : path + "." + shown;
 }

@@ -58,7 +58,7 @@ std::size_t bareWordLength(std::string_view text)
 std::string asWord(std::string_view text)
 {
     const bool bare = !text.empty() && std::all_of(text.begin(), text.end(), isBare)
-        && text.find("->") == std::string_view::npos
+        && !text.contains("->")
         && std::find(reserved.begin(), reserved.end(), text) == reserved.end();
     return bare ? std::string(text) : quoted(text);
 }

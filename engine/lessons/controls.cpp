@@ -319,8 +319,7 @@ std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
             continue;
         }
         newest = newest ? *newest + 1 : 0;
-        if (say != nullptr && !control.from.empty()
-            && say->text.find(control.from) != std::string::npos) {
+        if (say != nullptr && !control.from.empty() && say->text.contains(control.from)) {
             return newest;
         }
     }

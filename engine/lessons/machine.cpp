@@ -185,7 +185,7 @@ void LessonMachine::continueSkipping()
             const auto& choices = currentLine()->choices;
             const auto known = m_skip->to.answers.find(currentLine()->text);
             const bool fits =
-                known != m_skip->to.answers.end() && std::ranges::count(choices, known->second) > 0;
+                known != m_skip->to.answers.end() && std::ranges::contains(choices, known->second);
             if (!fits && !m_firstAnswers.contains(currentStop()->line)) {
                 m_skippedQuestions.insert(currentStop()->line);
             }

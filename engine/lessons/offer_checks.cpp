@@ -92,9 +92,8 @@ public:
     with(std::vector<scenario::parser::ExerciseDiagnostic> others = {}) const
     {
         for (const auto& diagnostic : m_diagnostics) {
-            if (std::ranges::count(others, diagnostic.line,
-                                   &scenario::parser::ExerciseDiagnostic::line)
-                == 0) {
+            if (!std::ranges::contains(others, diagnostic.line,
+                                       &scenario::parser::ExerciseDiagnostic::line)) {
                 others.push_back(diagnostic);
             }
         }

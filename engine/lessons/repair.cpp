@@ -73,7 +73,7 @@ std::vector<std::string> repairLines(const trace::Trace& trace, const trace::Clu
     const auto list = analysis::requests::RequestModel(trace).faults();
     std::vector<std::string> lines;
     const auto add = [&lines](const std::optional<faults::actions::Act>& repair) {
-        if (repair && std::ranges::count(lines, toText(*repair)) == 0) {
+        if (repair && !std::ranges::contains(lines, toText(*repair))) {
             lines.push_back(toText(*repair));
         }
     };

@@ -52,7 +52,7 @@ std::vector<std::string> searchTokensIn(std::string_view text)
     }
     std::erase(words, "");
     if (words.size() > 1) {
-        std::erase_if(words, [&](const auto& word) { return std::ranges::count(idle, word) > 0; });
+        std::erase_if(words, [&](const auto& word) { return std::ranges::contains(idle, word); });
     }
     for (auto& word : words) {
         if (word.size() > 3 && word.back() == 's') {

@@ -24,7 +24,7 @@ std::vector<std::string> requestsOf(const scenario::parser::Task& task)
     for (const auto& line : task.solution) {
         const bool sends = scenario::parser::isLineOf<scenario::parser::Request>(line)
             || scenario::parser::isLineOf<scenario::parser::Load>(line);
-        if (sends && task.buttons.empty() && std::ranges::count(lines, line) == 0) {
+        if (sends && task.buttons.empty() && !std::ranges::contains(lines, line)) {
             lines.push_back(line);
         }
     }
@@ -93,7 +93,7 @@ private:
     void addText(const std::string& text)
     {
         add(Kind::Text, text);
-        if (text.find("§") != std::string::npos && !run().about().card.sources.empty()) {
+        if (text.contains("§") && !run().about().card.sources.empty()) {
             add(Kind::Paper, "§ " + run().about().card.sources.front());
         }
     }

@@ -100,13 +100,12 @@ settingsChosenIn(const scenario::parser::Scenario& lesson,
 {
     auto settings = cluster.settings;
     std::erase_if(settings, [&](const scenario::parser::Setting& setting) {
-        return std::ranges::count(lesson.cluster.settings, setting) > 0
+        return std::ranges::contains(lesson.cluster.settings, setting)
             || std::ranges::none_of(
                    lesson.exercises.controls, [&](const scenario::parser::LessonControl& control) {
                        return control.setting == setting.key
-                           && std::ranges::count(control.choices, setting.value,
-                                                 &scenario::parser::ControlChoice::value)
-                           > 0;
+                           && std::ranges::contains(control.choices, setting.value,
+                                                    &scenario::parser::ControlChoice::value);
                    });
     });
     return settings;
@@ -248,7 +247,7 @@ LessonVariation variationIn(const scenario::parser::Scenario& lesson, const Less
             return std::ranges::count_if(of.lines, std::not_fn(isIntervention));
         };
         variation.settings = settingsChosenIn(lesson, run->cluster);
-        variation.continuesTryOrSolution = run->text.find(readersActs) == std::string::npos
+        variation.continuesTryOrSolution = !run->text.contains(readersActs)
             && !isChoiceOfOldRelease(lesson, *run)
             && (!variation.settings.empty() ? marksItsEnd(*run) : lines(*run) > lines(lesson));
     }

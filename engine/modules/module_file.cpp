@@ -145,7 +145,7 @@ Result<void> unpackFiles(std::span<const node::CarriedFile> files,
     for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
         const auto name = entry.path().filename().string();
         if (!name.starts_with('.')
-            && std::ranges::count(files, name, &node::CarriedFile::name) == 0) {
+            && !std::ranges::contains(files, name, &node::CarriedFile::name)) {
             std::filesystem::remove(entry.path(), error);
         }
     }

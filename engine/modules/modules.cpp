@@ -127,7 +127,7 @@ struct ModuleRegistry
         if (flagged != nullptr && flagged->contains(module)) {
             return {};
         }
-        const bool isShipped = flagged != nullptr && std::ranges::count(shipped, module) > 0;
+        const bool isShipped = flagged != nullptr && std::ranges::contains(shipped, module);
         return !isShipped && tried.insert(module).second ? add(file) : taken(*name, file);
     }
 

@@ -144,7 +144,7 @@ std::vector<std::string_view> releasesWithOtherSteps(const Card& card)
     const auto changes = stepChangesOf(card);
     std::vector<std::string_view> releases;
     for (auto i = std::size(allReleases) - 1; i > 0; --i) {
-        if (std::ranges::count(changes, allReleases[i], &StepChange::release) != 0) {
+        if (std::ranges::contains(changes, allReleases[i], &StepChange::release)) {
             releases.push_back(allReleases[i - 1]);
         }
     }
@@ -168,7 +168,7 @@ bool hasReleases(const Card& card)
 
 Result<void> checkRelease(std::string_view release)
 {
-    if (release.empty() || std::ranges::count(allReleases, release) != 0) {
+    if (release.empty() || std::ranges::contains(allReleases, release)) {
         return {};
     }
     return fail(fmt::format("{}: expected one of {}, found '{}'", releaseParameter,

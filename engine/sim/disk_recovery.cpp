@@ -100,7 +100,7 @@ bool DiskRecovery::stopForSwap(const RecoveryPort& port, Slot member, EventId ac
 
 void DiskRecovery::addReplaced(NodeId id)
 {
-    if (std::ranges::count(m_replaced, id) == 0) {
+    if (!std::ranges::contains(m_replaced, id)) {
         m_replaced.push_back(id);
     }
 }

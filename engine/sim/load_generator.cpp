@@ -159,7 +159,7 @@ LoadGenerator::OpenLoop::findFreeClient(const Clients& all,
     if (!regions.empty()) {
         const auto& inRegion = regions[nextRequest % regions.size()].nodes;
         for (const auto client : clients) {
-            if (isFree(client) && std::ranges::count(inRegion, all.idOf(client)) > 0) {
+            if (isFree(client) && std::ranges::contains(inRegion, all.idOf(client))) {
                 return client;
             }
         }

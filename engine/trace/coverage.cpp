@@ -10,7 +10,7 @@ namespace lightcone::trace {
 
 bool isRemovalReason(std::string_view why)
 {
-    return why.find(removalReasonPrefix) != std::string_view::npos;
+    return why.contains(removalReasonPrefix);
 }
 
 bool isRemoval(const RunInfo& about, const Event& event)

@@ -186,7 +186,7 @@ private:
         auto text = timeOfDayAt(episode.from);
         if (text.empty() && episode.logged && !episode.logged->quotes.empty()) {
             const auto& quoted = episode.logged->quotes.front().time;
-            text = quoted.find(':') != std::string::npos ? quoted + " · " : "";
+            text = quoted.contains(':') ? quoted + " · " : "";
         }
         return text + explain::episodes::instantText(episode.listedAt(), m_about);
     }

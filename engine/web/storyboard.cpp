@@ -262,8 +262,7 @@ void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId
 std::string Storyboard::paperOf(const Step& step) const
 {
     const auto& sources = trace().about().card.sources;
-    return sources.empty() || step.text.find("§") == std::string::npos ? ""
-                                                                       : "§ " + sources.front();
+    return sources.empty() || !step.text.contains("§") ? "" : "§ " + sources.front();
 }
 
 std::optional<std::size_t> Storyboard::questionOf(std::size_t verdict) const

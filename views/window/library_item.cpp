@@ -60,7 +60,7 @@ panels::library::LessonGroup realSystemsGroup(const std::vector<session::Library
                                     "A real system beside its simulation"),
         QStringLiteral("real systems")};
     for (const auto& entry : entries) {
-        if (std::ranges::count(scenario::parser::realSystems, entry.folder) > 0) {
+        if (std::ranges::contains(scenario::parser::realSystems, entry.folder)) {
             shelf.items.push_back(itemOf(entry, language));
         }
     }

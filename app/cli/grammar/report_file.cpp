@@ -29,7 +29,7 @@ ReportFile::ReportFile(Options& given, const Arguments& arguments, Table table)
     }
     const auto extension = ascii::lowerCase(std::filesystem::path(*path).extension().string());
     m_isCsv = table == Table::Csv && extension == ".csv" && !given.has("json");
-    if (!m_isCsv && std::ranges::count(otherFormats, extension) > 0) {
+    if (!m_isCsv && std::ranges::contains(otherFormats, extension)) {
         refuse(
             fmt::format("-o: expected a file for {}, found the extension {}; 'export' writes runs "
                         "in other formats",

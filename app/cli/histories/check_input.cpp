@@ -193,7 +193,7 @@ bool isForeignToCheck(const std::string& path)
     using Is = real::logs::DetectedFormat::Status;
     const auto found = real::logs::recognise({&*input, 1});
     if (found.format == "jepsen") {
-        return head.starts_with("\x1f\x8b") || head.find('\0') != std::string::npos;
+        return head.starts_with("\x1f\x8b") || head.contains('\0');
     }
     return found.status == Is::Known
         || (found.status == Is::Unreadable && !real::logs::mayBeHistory(*input));
@@ -218,8 +218,7 @@ Datum valueOfWord(const std::string& word)
 /// string, such as "a=b", is a value without a key.
 std::size_t signIn(const std::string& word)
 {
-    return word.starts_with('"') && word.find("\"=") == std::string::npos ? std::string::npos
-                                                                          : word.find('=');
+    return word.starts_with('"') && !word.contains("\"=") ? std::string::npos : word.find('=');
 }
 
 } // namespace

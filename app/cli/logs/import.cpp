@@ -338,9 +338,8 @@ int checkLogs(std::span<const real::logs::InputFile> inputs, const Options& give
         }
         const bool doubts = given.has("strict")
             && (log.has(VerdictStatus::Suspect)
-                || std::ranges::count(log.expectations, VerdictStatus::NotChecked,
-                                      &LogFinding::status)
-                    > 0);
+                || std::ranges::contains(log.expectations, VerdictStatus::NotChecked,
+                                         &LogFinding::status));
         status = log.has(VerdictStatus::Violated) || doubts ? exitFailed : status;
     }
     std::cout << (given.has("json") ? prettyJson(json) : "");

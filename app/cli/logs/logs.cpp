@@ -45,8 +45,7 @@ std::vector<NumberedRun> requestedRuns(std::vector<real::logs::ImportedRun> runs
     std::vector<NumberedRun> chosen;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         auto& run = runs[i];
-        if (isNumber ? requested == std::to_string(i + 1)
-                     : run.report.name.find(requested) != std::string::npos) {
+        if (isNumber ? requested == std::to_string(i + 1) : run.report.name.contains(requested)) {
             chosen.push_back({std::move(run), i + 1, runs.size()});
         }
     }

@@ -44,7 +44,7 @@ int healCluster(const Arguments& arguments)
         all.push_back(fault.line);
     }
     const auto one = fmt::format("{}", fmt::join(words.begin() + 1, words.end(), " "));
-    if (words.size() > 1 && std::ranges::count(all, one) == 0) {
+    if (words.size() > 1 && !std::ranges::contains(all, one)) {
         refuse(all.empty() ? "no member reports an injected fault"
                            : fmt::format("expected the fault '{}', found '{}'",
                                          fmt::join(all, "' or '"), one));
@@ -58,7 +58,7 @@ int healCluster(const Arguments& arguments)
         const auto* ended = unchecked.empty() ? "removed: " : "removed on the checked members: ";
         for (const auto& line : all) {
             const bool lasts =
-                std::ranges::count(left, line, &real::cluster::FaultInForce::line) > 0;
+                std::ranges::contains(left, line, &real::cluster::FaultInForce::line);
             std::cout << (lasts ? "still active: " : ended) << line << '\n';
         }
         if (all.empty()) {

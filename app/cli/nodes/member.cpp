@@ -127,7 +127,7 @@ private:
         const auto& named = folders.members.back();
         const auto file = m_root / named.name / "node.toml";
         if (const auto old = real::cluster::posixFilesystem().read(file)) {
-            if (old->find('"' + named.peer + '"') == std::string::npos) {
+            if (!old->contains('"' + named.peer + '"')) {
                 refuse("is configured for another address: move its folder elsewhere", file);
             }
         } else {

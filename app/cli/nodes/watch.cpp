@@ -60,7 +60,7 @@ WatchedSession openWatch(const Options& given, const std::string& where)
         const auto* value = std::getenv(name.c_str());
         return std::string(value != nullptr ? value : "");
     };
-    const bool isUrl = where.find("://") != std::string::npos;
+    const bool isUrl = where.contains("://");
     std::vector<std::string> known;
     // Two systems may share a URL scheme. So try first the systems that accept the whole URL,
     // including its path.

@@ -145,8 +145,7 @@ real::support::process::Program testProgram(const Options& given)
     }
     // Maelstrom looks for the program in the current directory, not in PATH.
     std::error_code ignored;
-    const bool here =
-        name.find('/') == std::string::npos && std::filesystem::is_regular_file(name, ignored);
+    const bool here = !name.contains('/') && std::filesystem::is_regular_file(name, ignored);
     words.insert(words.begin(), here ? "./" + name : name);
     return required(real::support::process::findProgram(words, std::filesystem::current_path()));
 }

@@ -24,7 +24,7 @@ std::string newRunOf(const node::Card& card, const Overrides& overrides, Duratio
     auto& settings = cluster.settings;
     settings.insert(settings.end(), proposal.simulationSettings.begin(),
                     proposal.simulationSettings.end());
-    if (std::ranges::count(settings, "clients", &scenario::parser::Setting::key) == 0) {
+    if (!std::ranges::contains(settings, "clients", &scenario::parser::Setting::key)) {
         settings.push_back({"clients", std::to_string(proposal.clientsFor(proposal.rate))});
     }
     return fmt::format("# {}\n{}\n{}\nrun {}\n", card.title, toText(cluster),
@@ -100,7 +100,7 @@ void refuseScenario(const Options& given, const std::string& file, const Error& 
     }
     auto all =
         scenario::parser::allErrorsIn(required(session::scenarioTextOf(file)), file, overrides);
-    if (std::ranges::count(all, error.text(), &Error::text) == 0) {
+    if (!std::ranges::contains(all, error.text(), &Error::text)) {
         all.insert(std::ranges::upper_bound(all, error.line, {}, &Error::line), error);
     }
     const auto last = all.back();

@@ -18,7 +18,7 @@ boost::json::array pathsListing(const std::vector<session::LearningPath>& paths,
 {
     boost::json::array ids;
     for (const auto& path : paths) {
-        if (std::ranges::count(path.lessons, entry.file, &session::LibraryEntry::file) > 0) {
+        if (std::ranges::contains(path.lessons, entry.file, &session::LibraryEntry::file)) {
             ids.emplace_back(path.id);
         }
     }
@@ -37,7 +37,7 @@ int scenarios(const Arguments& arguments)
     const auto paths = session::allLearningPaths(resources() / "scenarios");
     const bool ofProtocol = !requested.empty()
         && (node::findProtocol(requested.front()) != nullptr
-            || std::ranges::count(scenario::parser::realSystems, requested.front()) > 0);
+            || std::ranges::contains(scenario::parser::realSystems, requested.front()));
     const auto path = requested.empty() || ofProtocol
         ? paths.end()
         : std::ranges::find(paths, requested.front(), &session::LearningPath::id);

@@ -212,7 +212,7 @@ std::string resultsFormatOf(const Options& given)
     }
     auto format = given.find("to").value_or(output ? output->substr(output->rfind('.') + 1) : "");
     if ((output || given.has("to"))
-        && std::ranges::count(search::experiment::fileFormats, format) == 0) {
+        && !std::ranges::contains(search::experiment::fileFormats, format)) {
         refuse(fmt::format("expected one of the formats {}, as the extension or after --to",
                            fmt::join(search::experiment::fileFormats, ", ")));
     }
@@ -262,7 +262,7 @@ int exitStatusOfResults(const ExperimentResults& results, const Options& given)
     }
     const bool hasResult = std::ranges::any_of(
         outcome.comparisons, [](const auto& each) { return each.best.has_value(); });
-    return outcome.failedRuns > 0 || std::ranges::count(outcome.expectationsMet, false) > 0
+    return outcome.failedRuns > 0 || std::ranges::contains(outcome.expectationsMet, false)
         ? exitFailed
         : wasInterrupted() || (outcome.hasVerdict && !hasResult) ? exitUndecided
                                                                  : exitSuccess;
@@ -307,7 +307,7 @@ int runExperiment(const Arguments& arguments)
         format.empty() && !given.has("json") && !given.has("merge") && !given.has("scenario-of");
     // A comma separates metrics unless the value has brackets or quotes. In that case the comma may
     // be part of a query.
-    if (onlyPrints && measure && measure->find(',') != std::string::npos
+    if (onlyPrints && measure && measure->contains(',')
         && measure->find_first_of("([{\"") == std::string::npos) {
         return printEachMeasure(given, *measure);
     }

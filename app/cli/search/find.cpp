@@ -119,7 +119,7 @@ std::vector<std::string> remarksOn(const Findings& findings)
     std::vector<std::string> remarks;
     auto added = needs.settings.empty() ? "" : " " + needs.settings;
     for (const auto& card : search::find::budgetCards()) {
-        if (std::ranges::count(needs.faults, card.name) > 0) {
+        if (std::ranges::contains(needs.faults, card.name)) {
             added += fmt::format(" --{} {}", card.name, findings.budget.*card.amount);
         }
     }

@@ -33,7 +33,7 @@ real::programs::SearchOptions wishesOf(const Options& given)
                                "repeats",  "time",   "output", "threads",       "seed",
                                "set",      "json",   "force"};
     for (const auto& option : given.specifiedNames()) {
-        if (std::ranges::count(known, option) == 0) {
+        if (!std::ranges::contains(known, option)) {
             refuse("--" + option
                    + " is for simulated protocols: for programs, expected --broken or "
                      "--shrink, and settings with --set");

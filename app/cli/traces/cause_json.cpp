@@ -43,7 +43,7 @@ boost::json::value causeJson(const analysis::requests::CauseChain& cause,
     const auto& rows = about.card.pictures.waits;
     auto all = cause.waits;
     std::ranges::copy_if(cause.beliefs, std::back_inserter(all), [&](const auto& each) {
-        return std::ranges::count(cause.waits, each) == 0;
+        return !std::ranges::contains(cause.waits, each);
     });
     boost::json::array waits;
     for (const auto& wait : all) {

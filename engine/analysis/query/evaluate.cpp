@@ -383,10 +383,10 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
                               {expression.node, static_cast<std::uint32_t>(expression.number)},
                               place.recent));
     case Operator::Applies:
-        return truthDatum(place.trace != nullptr
-                          && std::ranges::count(place.trace->marks().rules().appliedAt(place.event),
-                                                expression.text, &trace::AppliedRule::name)
-                              > 0);
+        return truthDatum(
+            place.trace != nullptr
+            && std::ranges::contains(place.trace->marks().rules().appliedAt(place.event),
+                                     expression.text, &trace::AppliedRule::name));
     case Operator::HasKey:
         return truthDatum(place.trace != nullptr
                           && hasKey((*place.trace)[place.event], expression.text));

@@ -48,7 +48,7 @@ public:
 
     [[nodiscard]] bool wants(const describe::FieldShape& field) const
     {
-        return std::ranges::count(m_requested, field.name) > 0;
+        return std::ranges::contains(m_requested, field.name);
     }
 
     /// Returns whether a requested field or a node's status has changed since the last call. Always

@@ -260,7 +260,7 @@ void Bottleneck::merge(const Bottleneck& other)
     }
     for (const auto& wait : other.cause->waits) {
         for (const auto awaited : wait.peers) {
-            if (std::ranges::count(cause->waits.front().peers, awaited) == 0) {
+            if (!std::ranges::contains(cause->waits.front().peers, awaited)) {
                 auto both = std::make_shared<CauseChain>(*cause);
                 both->waits.front().peers.push_back(awaited);
                 cause = std::move(both);

@@ -10,7 +10,7 @@ void addDeeds(CauseChain& into, const CauseChain& from)
 {
     for (const auto* waits : {&from.waits, &from.beliefs}) {
         for (const auto& wait : *waits) {
-            if (from.isOperatorAction(wait) && std::ranges::count(into.beliefs, wait) == 0) {
+            if (from.isOperatorAction(wait) && !std::ranges::contains(into.beliefs, wait)) {
                 into.beliefs.push_back(wait);
             }
         }
@@ -23,7 +23,7 @@ void addBelief(std::vector<Wait>& all, Wait belief)
 {
     for (const auto& each : all) {
         std::erase_if(belief.peers,
-                      [&](NodeId peer) { return std::ranges::count(each.peers, peer) > 0; });
+                      [&](NodeId peer) { return std::ranges::contains(each.peers, peer); });
     }
     if (const auto same = std::ranges::find(all, belief.row, &Wait::row); same != all.end()) {
         same->peers.insert(same->peers.end(), belief.peers.begin(), belief.peers.end());
@@ -120,7 +120,7 @@ CausePtr mergeCauses(const CausePtr& one, const CausePtr& other)
         const auto& theirs = other->waits.back();
         for (const auto peer : theirs.peers) {
             if (own.row == theirs.row && own.node == theirs.node
-                && std::ranges::count(own.peers, peer) == 0) {
+                && !std::ranges::contains(own.peers, peer)) {
                 own.peers.push_back(peer);
             }
         }
@@ -136,7 +136,7 @@ CausePtr withIncidentalFaults(const CausePtr& cause, const CausePtr& other)
     auto both = std::make_shared<CauseChain>(*cause);
     for (auto rootCause : other->rootCauses) {
         rootCause.isIncidental = true;
-        if (rootCause.fault && std::ranges::count(cause->faults, rootCause.fault) == 0) {
+        if (rootCause.fault && !std::ranges::contains(cause->faults, rootCause.fault)) {
             both->add(rootCause);
         }
     }

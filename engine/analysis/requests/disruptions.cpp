@@ -398,7 +398,7 @@ std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver,
         return found;
     }
     for (const auto& [tag, ofType] : link->second) {
-        if (!types.empty() && std::ranges::count(types, tag) == 0) {
+        if (!types.empty() && !std::ranges::contains(types, tag)) {
             continue;
         }
         addTouching(found, ofType.dropped, from, to);
@@ -436,7 +436,7 @@ bool DisruptionLog::sentDuringSync(const Disruption& sync, NodeId receiver,
     }
     return std::ranges::any_of(disk->second.overtaking.at(sync.firstSentAt), [&](const auto& sent) {
         return sent.first == receiver
-            && (types.empty() || std::ranges::count(types, sent.second) > 0);
+            && (types.empty() || std::ranges::contains(types, sent.second));
     });
 }
 

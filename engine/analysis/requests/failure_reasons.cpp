@@ -268,7 +268,7 @@ std::optional<CausePtr> PathBuilder::whyFailed(NodeSubject topic, EventId step)
                 && (!newest || newest->second.back().mark < entries.back().mark)) {
                 newest = {each, entries};
             } else if (mark.kind == MarkKind::ContinuesAs && topics.size() < maxTopics
-                       && std::ranges::count(topics, other) == 0) {
+                       && !std::ranges::contains(topics, other)) {
                 topics.push_back(other);
             }
         }

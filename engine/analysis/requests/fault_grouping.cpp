@@ -123,7 +123,7 @@ private:
             }
             auto& whole = at(*into);
             for (const auto node : at(i).nodes) {
-                if (std::ranges::count(whole.nodes, node) == 0) {
+                if (!std::ranges::contains(whole.nodes, node)) {
                     whole.nodes.push_back(node);
                 }
             }

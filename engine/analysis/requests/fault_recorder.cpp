@@ -143,7 +143,7 @@ bool FaultRecorder::isInEffect(EventId id) const
     const auto& event = (*m_trace)[id];
     const auto found = m_claims.find(
         {event.kind == trace::Kind::Crash ? Kind::Down : Kind::SlowDisk, event.node, {}});
-    return found != m_claims.end() && std::ranges::count(found->second, id, &Claim::event) > 0;
+    return found != m_claims.end() && std::ranges::contains(found->second, id, &Claim::event);
 }
 
 void FaultRecorder::markChange()
@@ -200,7 +200,7 @@ std::size_t FaultRecorder::recordFor(Act effect, NodeId first, NodeId second)
 void FaultRecorder::addMember(std::size_t record, NodeId node)
 {
     auto& nodes = m_records[record].occurrence.nodes;
-    if (node && !isClient(node) && std::ranges::count(nodes, node) == 0) {
+    if (node && !isClient(node) && !std::ranges::contains(nodes, node)) {
         nodes.push_back(node);
         markChange();
     }

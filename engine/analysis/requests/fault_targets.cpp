@@ -67,8 +67,8 @@ bool FaultTargets::isRole(const NodeReference& who) const
     const auto& about = m_trace->about();
     const auto& word = who.source.text;
     return !who.query
-        && (std::ranges::count(laneRolesOf(about), word, &describe::EnumeratorShape::name) > 0
-            || std::ranges::count(about.members, word, &node::Member::role) > 0);
+        && (std::ranges::contains(laneRolesOf(about), word, &describe::EnumeratorShape::name)
+            || std::ranges::contains(about.members, word, &node::Member::role));
 }
 
 bool FaultTargets::hasOnlyNames(Act act) const
@@ -81,7 +81,7 @@ std::vector<NodeId> FaultTargets::membersOf(Act act) const
     const auto& about = m_trace->about();
     std::vector<NodeId> members;
     const auto add = [&members](NodeId node) {
-        if (node && !isClient(node) && std::ranges::count(members, node) == 0) {
+        if (node && !isClient(node) && !std::ranges::contains(members, node)) {
             members.push_back(node);
         }
     };
@@ -151,14 +151,14 @@ FaultTargets::Act FaultTargets::withSidesResolved(faults::actions::Partition act
             const auto unknown = static_cast<std::size_t>(std::ranges::count_if(group, isUnknown));
             const auto side = std::ranges::find_if(sides, [&](const auto& each) {
                 return named.empty() ? each.size() == unknown
-                                     : std::ranges::count(each, named.front()) > 0;
+                                     : std::ranges::contains(each, named.front());
             });
             if (named.empty() == withNames || side == sides.end()) {
                 continue;
             }
             std::erase_if(group, isUnknown);
             for (const auto node : *side) {
-                if (unknown > 0 && std::ranges::count(named, node) == 0) {
+                if (unknown > 0 && !std::ranges::contains(named, node)) {
                     group.push_back(referenceTo(node, m_trace->about()));
                 }
             }

@@ -47,10 +47,10 @@ void MarkIndex::readWord()
         return;
     }
     meaning = {static_cast<std::uint32_t>(row - rows.begin() + 1), row->isLock,
-               row->words.find("{peers}") != std::string::npos};
+               row->words.contains("{peers}")};
     for (std::size_t tag = 0; card.message && tag < card.message->fields.size(); ++tag) {
         const auto& type = card.message->fields[tag].shape;
-        if (type && std::ranges::count(row->messages, type->name) > 0) {
+        if (type && std::ranges::contains(row->messages, type->name)) {
             meaning.messages.push_back(static_cast<std::uint16_t>(tag));
         }
     }

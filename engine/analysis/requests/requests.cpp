@@ -93,7 +93,7 @@ std::string_view toText(Outcome outcome)
 std::optional<std::uint16_t> failureOf(const trace::RunInfo& about, const node::Payload& reply)
 {
     const auto& rows = about.card.pictures.failures;
-    if (rows.empty() || std::ranges::count(rows, reply.name(), &node::WordsCard::name) == 0) {
+    if (rows.empty() || !std::ranges::contains(rows, reply.name(), &node::WordsCard::name)) {
         return std::nullopt;
     }
     const auto value = reply.describe();

@@ -137,7 +137,7 @@ private:
         // A node that joined after the round began is not one of its voters.
         const auto voters = m_trace.marks().peersOf(m_trace.marks()[record.mark]);
         for (const auto peer : m_trace.marks().peersOf(mark)) {
-            if (peer != node && std::ranges::count(voters, peer) > 0
+            if (peer != node && std::ranges::contains(voters, peer)
                 && std::ranges::none_of(
                     record.replies, [peer](const auto& reply) { return reply.first == peer; })) {
                 record.replies.emplace_back(peer, mark.step);

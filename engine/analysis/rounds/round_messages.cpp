@@ -178,7 +178,7 @@ void RoundMessages::formRound(std::span<const EventId> events, EventId send)
          each != events.end() && m_trace[*each].cause == message.cause; ++each) {
         const auto& other = m_trace[*each];
         if (other.kind == Kind::Send && other.tag == message.tag && other.detail == message.detail
-            && other.peer != other.node && std::ranges::count(round.voters, other.peer) == 0) {
+            && other.peer != other.node && !std::ranges::contains(round.voters, other.peer)) {
             round.voters.push_back(other.peer);
             sends.push_back(*each);
         }
@@ -204,7 +204,7 @@ void RoundMessages::joinUnmarkedRound(EventId send)
     for (auto i = m_rounds.size(); i-- > 0 && m_rounds[i].card == nullptr;) {
         const auto& first = m_trace[m_firstRequests[i]];
         if (first.node == message.node && first.tag == message.tag
-            && std::ranges::count(m_rounds[i].missingAt(send), message.peer) > 0
+            && std::ranges::contains(m_rounds[i].missingAt(send), message.peer)
             && first.payload->describe() == message.payload->describe()) {
             m_served[send].push_back(i);
             return;
@@ -218,7 +218,7 @@ void RoundMessages::countUnmarkedReply(EventId arrival)
     for (const auto index : servedBy(sendOfArrival(m_trace, arrival))) {
         auto& round = m_rounds[index];
         if (round.card == nullptr && round.node == event.node
-            && std::ranges::count(round.replies, event.peer, &Round::Reply::peer) == 0) {
+            && !std::ranges::contains(round.replies, event.peer, &Round::Reply::peer)) {
             round.replies.push_back({event.peer, arrival});
         }
     }

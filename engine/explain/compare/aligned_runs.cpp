@@ -142,7 +142,7 @@ std::vector<std::string> settingsThatDiffer(const trace::RunInfo& one, const tra
 {
     std::vector<std::string> names;
     const auto add = [&](const std::string& name) {
-        if (std::ranges::count(names, name) == 0) {
+        if (!std::ranges::contains(names, name)) {
             names.push_back(name);
         }
     };
@@ -167,7 +167,7 @@ std::vector<std::string> settingsThatDiffer(const trace::RunInfo& one, const tra
     }
     for (const auto& [here, there] : {std::pair(&*left, &*right), std::pair(&*right, &*left)}) {
         for (const auto& setting : here->cluster.settings) {
-            if (std::ranges::count(there->cluster.settings, setting) == 0) {
+            if (!std::ranges::contains(there->cluster.settings, setting)) {
                 add(setting.key);
             }
         }

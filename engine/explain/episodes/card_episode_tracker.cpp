@@ -209,7 +209,7 @@ void CardEpisodeTracker::addRow(const node::EpisodeCard& card)
     const auto field = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
     if (field && !roles.empty()) {
         for (const auto& each : state->fields[*field].shape->enumerators) {
-            row.roles.push_back(std::ranges::count(roles, each.name) > 0);
+            row.roles.push_back(std::ranges::contains(roles, each.name));
         }
     }
     for (const auto* meaning : {"title", "reason", "many"}) {
@@ -372,13 +372,12 @@ void CardEpisodeTracker::handleMark(std::size_t row, const trace::MarkLog::Entry
     const auto& event = m_cluster->trace()[step];
     const Key key{row, event.node, mark.subject};
     const auto known = m_openEpisodes.find(key);
-    const bool fits = std::ranges::count(m_rows[row].waits, marks.nameAt(mark.what)) > 0;
+    const bool fits = std::ranges::contains(m_rows[row].waits, marks.nameAt(mark.what));
     if (known != m_openEpisodes.end()) {
         const auto& peers = marks.peersOf(mark);
         if (known->second.subject.name != marks.nameAt(mark.subjectName)
             || (fits
-                && (peers.empty()
-                    || std::ranges::count(known->second.episode.groups, peers) > 0))) {
+                && (peers.empty() || std::ranges::contains(known->second.episode.groups, peers)))) {
             return;
         }
         endEpisode(key, step, event.at);

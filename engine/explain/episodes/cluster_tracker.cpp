@@ -17,8 +17,8 @@ ElectionRole rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 {
     constexpr std::array<std::string_view, 4> leaders{"leader", "primary", "master", "head"};
     if (role.tone == describe::Tone::Strong) {
-        return std::ranges::count(leaders, role.name) > 0 ? ElectionRole::Leads
-                                                          : ElectionRole::Proposes;
+        return std::ranges::contains(leaders, role.name) ? ElectionRole::Leads
+                                                         : ElectionRole::Proposes;
     }
     const bool campaigns =
         role.tone == describe::Tone::Busy && (hasVotes || role.name.ends_with("andidate"));
@@ -51,7 +51,7 @@ void TriggerWithCause::applyTo(Episode& episode) const
     episode.trigger = trigger;
     addCause(episode, cause);
     for (const auto event : {lastHeard, trigger.evidence}) {
-        if (event && std::ranges::count(episode.evidence, event) == 0) {
+        if (event && !std::ranges::contains(episode.evidence, event)) {
             episode.evidence.push_back(event);
         }
     }
@@ -107,7 +107,7 @@ ClusterTracker::MemberState* ClusterTracker::find(NodeId node)
 
 bool ClusterTracker::hasLeaders() const
 {
-    return std::ranges::count(m_electionRoles, ElectionRole::Leads) > 0;
+    return std::ranges::contains(m_electionRoles, ElectionRole::Leads);
 }
 
 ElectionRole ClusterTracker::electionRoleOf(const trace::LaneChange& lane) const

@@ -187,7 +187,7 @@ private:
                 && mayBeEarlier
                 && change.to + (change.is(EpisodeType::Crash) ? 1s : 0s) >= election.from
                 && election.from - change.from < 30s
-                && std::ranges::count(change.nodes, election.formerLeader) > 0) {
+                && std::ranges::contains(change.nodes, election.formerLeader)) {
                 return &change;
             }
         }
@@ -199,7 +199,7 @@ private:
         for (auto i = changesUntil(fault.to); i > 0 && m_changes[i - 1].from == fault.to; --i) {
             auto& change = m_changes[i - 1];
             if (change.kind == EpisodeKind::Recovery
-                && std::ranges::count(change.faults, fault.id()) > 0) {
+                && std::ranges::contains(change.faults, fault.id())) {
                 return &change;
             }
         }
@@ -290,7 +290,7 @@ private:
         for (const auto id : cost.faults) {
             const auto found = m_changeIndices.find(id);
             if (found != m_changeIndices.end()
-                && std::ranges::count(met, &m_changes[found->second]) == 0) {
+                && !std::ranges::contains(met, &m_changes[found->second])) {
                 met.push_back(&m_changes[found->second]);
             }
         }
@@ -444,7 +444,7 @@ private:
 void joinKilledProcesses(std::vector<Episode>& findings,
                          const analysis::requests::RequestAnalysis& facts)
 {
-    if (std::ranges::count(findings, EpisodeType::Close, &Episode::type) == 0) {
+    if (!std::ranges::contains(findings, EpisodeType::Close, &Episode::type)) {
         return;
     }
     const auto list = facts.faultList();

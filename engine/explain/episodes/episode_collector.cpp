@@ -136,13 +136,13 @@ void mergeRepeat(Episode& into, const Episode& repeat)
     }
     if (into.is(EpisodeType::Labelled) && !into.groups.empty() && !repeat.groups.empty()) {
         for (const auto peer : repeat.groups.front()) {
-            if (std::ranges::count(into.groups.front(), peer) == 0) {
+            if (!std::ranges::contains(into.groups.front(), peer)) {
                 into.groups.front().push_back(peer);
             }
         }
     }
     for (const auto event : repeat.evidence) {
-        if (into.evidence.size() < maxEvidence && std::ranges::count(into.evidence, event) == 0) {
+        if (into.evidence.size() < maxEvidence && !std::ranges::contains(into.evidence, event)) {
             into.evidence.insert(std::ranges::upper_bound(into.evidence, event), event);
         }
     }

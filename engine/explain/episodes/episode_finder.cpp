@@ -226,7 +226,7 @@ private:
             return false;
         }
         const auto written = faults::actions::parseActEvent((*m_trace)[act]);
-        return written && std::ranges::count(m_scripted, *written) > 0;
+        return written && std::ranges::contains(m_scripted, *written);
     }
 
     void nameActor(Episode& episode) const

@@ -521,8 +521,8 @@ Episode FaultTracker::withFinalDetails(Episode episode) const
                                [](const auto& each) {
                                    return each.first == "limit" && each.second != "0";
                                })
-        && std::ranges::count(episode.values, "hold", [](const auto& each) { return each.second; })
-            == 0;
+        && !std::ranges::contains(episode.values, "hold",
+                                  [](const auto& each) { return each.second; });
     analysis::requests::addFaults(episode.parts, {episode.id()});
     episode.open = episode.kind == EpisodeKind::Fault && !isLimited
         && !episode.is(EpisodeType::DiskReplaced) && isStillActive(episode);

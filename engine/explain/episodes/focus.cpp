@@ -11,8 +11,8 @@ void addTimeOfCosts(const Episode& episode, const trace::RunInfo& about,
                     std::optional<RequestSelector>& pick)
 {
     const bool isFailure = episode.impact.failed > 0
-        || std::ranges::count(about.card.pictures.failures, episode.label, &node::WordsCard::words)
-            > 0;
+        || std::ranges::contains(about.card.pictures.failures, episode.label,
+                                 &node::WordsCard::words);
     if (!episode.dropped
         && (episode.kind == EpisodeKind::Outage
             || (episode.kind == EpisodeKind::OfProtocol && isFailure))) {

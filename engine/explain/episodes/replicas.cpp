@@ -78,8 +78,8 @@ ReplicaTracker::ReplicaTracker(ClusterTracker& cluster, EpisodeCollector& findin
         m_quorum = fieldName(about, Facet::Quorum);
     }
     m_reportsDivergence = !m_log.empty() && !m_logStart.empty()
-        && std::ranges::count(about.card.pictures.episodes, "divergence", &node::EpisodeCard::name)
-            > 0;
+        && std::ranges::contains(about.card.pictures.episodes, "divergence",
+                                 &node::EpisodeCard::name);
 }
 
 std::uint64_t ReplicaTracker::maxPositionBefore(Instant at) const
@@ -141,7 +141,7 @@ std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& 
                                                                  NodeId node) const
 {
     const auto type = change.type;
-    const bool isNamed = std::ranges::count(change.nodes, node) > 0;
+    const bool isNamed = std::ranges::contains(change.nodes, node);
     const bool boots = type == EpisodeType::DiskReplaced || type == EpisodeType::Restart
         || type == EpisodeType::Resume || type == EpisodeType::Answer;
     if (boots || !m_cluster->find(node)->isUp()) {
@@ -170,7 +170,7 @@ void ReplicaTracker::handleFaultOrRecovery(const Episode& change)
 {
     const bool isEmptied = change.verb == faults::actions::Verb::ReplaceDisk;
     for (auto& [node, replica] : m_replicas) {
-        const bool isNamed = std::ranges::count(change.nodes, node) > 0;
+        const bool isNamed = std::ranges::contains(change.nodes, node);
         if (isNamed && isEmptied) {
             replica.position = 0;
         }
@@ -348,7 +348,7 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
     for (auto& [node, replica] : m_replicas) {
         const auto position = numberOf(fields.field(node, m_position));
         if (!replica.mayDiverge || !m_inherited || !position
-            || std::ranges::count(fields.changed(), node) == 0) {
+            || !std::ranges::contains(fields.changed(), node)) {
             continue;
         }
         // An open divergence keeps the epoch and the common index of the leader that first lacked

@@ -21,7 +21,7 @@ constexpr std::string_view nobodyHeard =
 /// Returns true if the effect has a wait that could not end without the fault's nodes.
 bool waitsForNodesOf(const Episode& effect, const Episode& fault)
 {
-    const auto isSpared = [&](NodeId node) { return std::ranges::count(fault.nodes, node) == 0; };
+    const auto isSpared = [&](NodeId node) { return !std::ranges::contains(fault.nodes, node); };
     const auto isBlocked = [&](const analysis::requests::Wait& wait) {
         const auto free = std::ranges::count_if(wait.peers, isSpared);
         return free < std::ssize(wait.peers) && std::cmp_less(free, std::max(wait.needed, 1U))
@@ -36,7 +36,7 @@ bool waitsForNodesOf(const Episode& effect, const Episode& fault)
 /// needed by one of its waits.
 bool involves(const Episode& effect, const Episode& fault)
 {
-    const auto isHit = [&](NodeId node) { return std::ranges::count(fault.nodes, node) > 0; };
+    const auto isHit = [&](NodeId node) { return std::ranges::contains(fault.nodes, node); };
     const auto waitsThere = [&](const WeightedCause& each) {
         return std::ranges::any_of(each.cause.waits, isHit, &analysis::requests::Wait::node);
     };
@@ -370,7 +370,7 @@ Episode& SymptomTracker::add(Episode episode, const trace::Symptom& symptom)
         const auto& first = each.symptoms.front();
         return isRepeatOf(each, episode) && each.open == episode.open && first.name == symptom.name
             && first.level == symptom.level && episode.from - each.from <= symptomsTogether
-            && std::ranges::count(each.symptoms, symptom) == 0;
+            && !std::ranges::contains(each.symptoms, symptom);
     });
     if (same == m_recent.end()) {
         if (m_recent.size() > 4 * trace::maxSymptoms) {

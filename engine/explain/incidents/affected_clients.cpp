@@ -55,7 +55,7 @@ AffectedClients affectedClientsOf(const Incident& incident, const HarmedRequests
     }
     for (const auto& region : about.regions) {
         const auto isInRegion = [&](const Request* each) {
-            return std::ranges::count(region.nodes, each->id.client) > 0;
+            return std::ranges::contains(region.nodes, each->id.client);
         };
         if (!harmed.errors.empty() && !served.empty() && std::ranges::all_of(worst, isInRegion)
             && std::ranges::none_of(served, isInRegion)) {

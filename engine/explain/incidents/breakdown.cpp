@@ -84,7 +84,7 @@ private:
                 std::ranges::upper_bound(ranks, rank, std::greater()) - ranks.begin();
             // A request that is still queued has no name yet, so it cannot be an example.
             if (request.begin && std::cmp_less(place, CauseShare::maxExamples)
-                && std::ranges::count(share.examples, request.number, &Request::number) == 0) {
+                && !std::ranges::contains(share.examples, request.number, &Request::number)) {
                 ranks.insert(ranks.begin() + place, rank);
                 share.examples.insert(share.examples.begin() + place, request);
                 ranks.resize(std::min(ranks.size(), CauseShare::maxExamples));

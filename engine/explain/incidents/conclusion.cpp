@@ -73,7 +73,7 @@ SuspectIndices suspectsOtherThan(const SuspectIndices& some, const CostTable& ta
 std::size_t seedsWorseWithout(const SuspectIndices& omitted, const CostTable& table,
                               ImpactMetric column)
 {
-    const bool isRow = std::ranges::count(table.rows, omitted) > 0;
+    const bool isRow = std::ranges::contains(table.rows, omitted);
     const auto& list = isRow ? table.rows : table.controls;
     const auto index = static_cast<std::size_t>(std::ranges::find(list, omitted) - list.begin());
     std::size_t count = 0;
@@ -150,7 +150,7 @@ std::vector<SuspectIndices> controlsFor(const Incident& incident, const CostTabl
     for (const auto column : worseMetricsIn(incident, firstSeed)) {
         const auto needed = neededIn(firstSeed, table, column);
         auto others = suspectsOtherThan(needed, table);
-        if (!needed.empty() && others.size() > 1 && std::ranges::count(controls, others) == 0) {
+        if (!needed.empty() && others.size() > 1 && !std::ranges::contains(controls, others)) {
             controls.push_back(std::move(others));
         }
     }

@@ -400,9 +400,8 @@ private:
     [[nodiscard]] std::string withDuration(const std::string& title, const Episode& fault) const
     {
         if (fault.kind != episodes::EpisodeKind::Fault || (fault.to == fault.from && !fault.open)
-            || std::ranges::count(fault.values, "measured",
-                                  [](const auto& each) { return each.first; })
-                > 0) {
+            || std::ranges::contains(fault.values, "measured",
+                                     [](const auto& each) { return each.first; })) {
             return title;
         }
         // Speak of a restart instead of a repair, because a node that stopped at a full disk stays

@@ -230,7 +230,7 @@ private:
     {
         const auto line = std::ranges::find_if(m_incident.lines, [&](const IncidentEvent& each) {
             return each.episode.is(EpisodeType::Partition, EpisodeType::Cut)
-                && std::ranges::count(each.episode.parts, fault) > 0;
+                && std::ranges::contains(each.episode.parts, fault);
         });
         if (line == m_incident.lines.end()) {
             return {};
@@ -261,7 +261,7 @@ private:
         std::vector<std::string> clauses{""};
         std::erase_if(cause.rootCauses, [&](const RootCause& each) {
             const auto clause = each.kind == RootCause::Kind::Cut ? cutClause(each.fault) : "";
-            if (std::ranges::count(clauses, clause) == 0) {
+            if (!std::ranges::contains(clauses, clause)) {
                 clauses.push_back(clause);
             }
             return !clause.empty();
@@ -308,7 +308,7 @@ private:
         for (auto i = m_incident.lines.size(); i > 0; --i) {
             const auto& line = m_incident.lines[i - 1];
             if (line.episode.is(EpisodeType::Elected, EpisodeType::Failover) && line.at <= stall.to
-                && std::ranges::count(stall.awaited, line.episode.formerLeader) > 0) {
+                && std::ranges::contains(stall.awaited, line.episode.formerLeader)) {
                 return format("It ended when the clients used other nodes, after {what}.",
                               {{"what", eventClause(i - 1)}});
             }

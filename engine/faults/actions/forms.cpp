@@ -143,7 +143,7 @@ LogicalLine splitAt(std::string_view separators, SourceText source)
     for (std::size_t i = 0; i < text.size(); ++i) {
         depth += text[i] == '(' ? 1 : 0;
         depth -= text[i] == ')' && depth > 0 ? 1 : 0;
-        if (depth == 0 && separators.find(text[i]) != std::string_view::npos) {
+        if (depth == 0 && separators.contains(text[i])) {
             parts.words.push_back({i + 1, i + 1});
         } else {
             parts.words.back().end = i + 1;
@@ -232,9 +232,8 @@ Act parseLinkSettings(WordReader& words, Verb verb)
 {
     ConfigureLink link;
     const auto second = words.peek(1);
-    const bool namesOneNode = second == "reset"
-        ? words.remaining() == 2
-        : !second.starts_with('(') && second.find('=') != std::string_view::npos;
+    const bool namesOneNode = second == "reset" ? words.remaining() == 2
+                                                : !second.starts_with('(') && second.contains('=');
     if (verb == Verb::ChangeLink && namesOneNode) {
         link.from = words.readNodeReference();
     } else if (verb == Verb::ChangeLink) {

@@ -46,7 +46,7 @@ public:
                 nodes.insert(nodes.end(), named.begin(), named.end());
             }
             std::ranges::copy_if(nodes, std::back_inserter(others), [this](NodeId node) {
-                return std::ranges::count(m_layout.members, node) == 0;
+                return !std::ranges::contains(m_layout.members, node);
             });
         }
         for (const auto& link : network::linksOf(partition, {m_layout.members, others})) {

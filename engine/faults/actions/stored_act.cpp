@@ -26,7 +26,7 @@ struct StoredActReader
     void addMember(std::string_view name) const
     {
         const auto member = std::ranges::find(about.members, name, &node::Member::name);
-        if (member != about.members.end() && std::ranges::count(stored.nodes, member->id) == 0) {
+        if (member != about.members.end() && !std::ranges::contains(stored.nodes, member->id)) {
             stored.nodes.push_back(member->id);
         }
     }
@@ -57,7 +57,7 @@ struct StoredActReader
             stored.settings = toText(act.settings);
         } else if constexpr (NodeConditionForm<Form>) {
             const auto rest = act.conditionText();
-            stored.settings = rest.find('=') != std::string::npos ? rest : "";
+            stored.settings = rest.contains('=') ? rest : "";
         }
     }
     void operator()(const Partition& act) const
@@ -143,7 +143,7 @@ std::vector<Act> scriptedActsOf(std::string_view scenario)
 std::vector<RepeatedAct> repeatedActsOf(std::string_view scenario)
 {
     std::vector<RepeatedAct> all;
-    if (scenario.find("every") != std::string_view::npos) {
+    if (scenario.contains("every")) {
         forEachScriptedAct(scenario, [&](Act act, const std::optional<Repetition>& repetition) {
             if (repetition) {
                 all.push_back({std::move(act), *repetition});

@@ -224,7 +224,7 @@ private:
         for (std::size_t side = 0; side < writes.size() && writes[0] != writes[1]; ++side) {
             auto own = writes.at(side);
             std::erase_if(own, [&](const std::string& write) {
-                return std::ranges::count(writes.at(1 - side), write) > 0;
+                return std::ranges::contains(writes.at(1 - side), write);
             });
             auto& lines = moment.outcomes.at(side);
             if (writes.at(side).empty()) {
@@ -309,7 +309,7 @@ std::optional<session::RuleSourceLocation> codeOfBrokenRule(const PuzzleComparis
     const auto rankOf = [&](const session::RuleSourceLocation& location) {
         const bool isUnused = std::ranges::none_of(followed, [&](std::string_view rule) {
             return rule != comparison.rule->name
-                && location.text.find(fmt::format("\"{}\"", rule)) != std::string::npos;
+                && location.text.contains(fmt::format("\"{}\"", rule));
         });
         return std::pair(isUnused, distanceToBug(location, bug->name));
     };

@@ -204,9 +204,8 @@ choicesIn(const scenario::parser::ClusterLine& cluster, const scenario::parser::
         const auto& value = each.second.second;
         const auto offersIt = [&](const scenario::parser::LessonControl& control) {
             return control.setting == key
-                && std::ranges::count(control.choices, value,
-                                      &scenario::parser::ControlChoice::value)
-                != 0;
+                && std::ranges::contains(control.choices, value,
+                                         &scenario::parser::ControlChoice::value);
         };
         if (value == each.second.first || key == node::releaseParameter
             || key == sim::oldRepairsSetting

@@ -60,7 +60,7 @@ Result<std::vector<std::string>> allowedVerbs(const scenario::parser::ConditionS
     known.insert(known.begin(), "set");
     auto verbs = scenario::parser::splitOutsideQuotes(only.text, ' ');
     for (const auto& verb : verbs) {
-        if (std::ranges::count(known, verb) == 0) {
+        if (!std::ranges::contains(known, verb)) {
             return fail(fmt::format("there is no action '{}'; {}", verb,
                                     scenario::parser::suggestion(verb, known)),
                         only.line);
@@ -86,7 +86,7 @@ bool changesSetup(trace::Kind kind)
     using trace::Kind;
     constexpr std::array kinds{Kind::Start, Kind::Crash, Kind::Restart, Kind::Pause, Kind::Resume,
                                Kind::Cut,   Kind::Heal,  Kind::Rule,    Kind::Link};
-    return std::ranges::count(kinds, kind) != 0;
+    return std::ranges::contains(kinds, kind);
 }
 
 } // namespace
@@ -276,7 +276,7 @@ private:
     void checkAct(const std::string& line, EventId id)
     {
         if (!m_verbs.empty()
-            && std::ranges::count(m_verbs, faults::actions::splitVerb(line).word) == 0) {
+            && !std::ranges::contains(m_verbs, faults::actions::splitVerb(line).word)) {
             say({line, m_only.failureText});
             end(TaskStatus::State::Failed, id);
         } else if (m_allowed && !m_allowed->allows(line)) {

@@ -126,7 +126,7 @@ Result<void> TaskCondition::bindNodes(const std::vector<std::string>& names)
         known.push_back(member.name);
     }
     for (const auto& name : names.empty() ? known : names) {
-        if (std::ranges::count(known, name) == 0) {
+        if (!std::ranges::contains(known, name)) {
             return fail(fmt::format("there is no node '{}'; {}", name,
                                     scenario::parser::suggestion(name, known)));
         }

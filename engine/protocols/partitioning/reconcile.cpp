@@ -70,7 +70,7 @@ node::Opening rebuildMap(const Partitioning& map, const node::Positions& peers)
     for (const auto& place : all.places) {
         if (stores[place.owner].membership != Membership::Lost
             && !node::detailOf<Ownership>(peers, place.owner)
-            && std::ranges::count(opening.waitsFor, place.owner) == 0) {
+            && !std::ranges::contains(opening.waitsFor, place.owner)) {
             opening.waitsFor.push_back(place.owner);
         }
     }

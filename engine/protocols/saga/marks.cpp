@@ -164,7 +164,7 @@ void Saga::markHeard(const Post& post, Out& out) const
         out.ends(withdrawalOf(saga));
     }
     if (isNewest && parkedEntry(saga) == nullptr
-        && std::ranges::count(m_attempts, saga, &Attempt::saga) == 0) {
+        && !std::ranges::contains(m_attempts, saga, &Attempt::saga)) {
         out.ends(subjectOf(saga));
     }
 }

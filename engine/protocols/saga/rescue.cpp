@@ -229,7 +229,7 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
     const auto& machine = node::machineOf<Saga>(stored);
     const auto& plan = machine.plan();
     const auto self = machine.self();
-    const bool isOrigin = std::ranges::count(plan.origins, self) != 0;
+    const bool isOrigin = std::ranges::contains(plan.origins, self);
     if (!isOrigin && plan.isOrchestrated()) {
         return {};
     }

@@ -49,8 +49,7 @@ private:
     void noteAnswer(const Step& step, const AbortResponse& answer)
     {
         const auto has = [&](const std::vector<AbortResponse>& answers) {
-            return std::ranges::count(answers, answer.transaction, &AbortResponse::transaction)
-                != 0;
+            return std::ranges::contains(answers, answer.transaction, &AbortResponse::transaction);
         };
         if (has(m_waiting) || has(m_sent)) {
             return;

@@ -126,7 +126,7 @@ ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProto
             : node::defaultIn(card, parameter, release);
     }
     return {describe::Value::list(parameters.shape(), std::move(values)),
-            std::ranges::count(changes, Undo::Impossible, &node::StepChange::undo) == 0};
+            !std::ranges::contains(changes, Undo::Impossible, &node::StepChange::undo)};
 }
 
 /// Returns how many parameters are encoded. The parameter `release` is omitted if it is last and

@@ -26,9 +26,8 @@ void playToTheEnd(ProgramHost& host, const std::function<bool()>& stopped)
 bool ProgramRunResult::passed() const
 {
     return began && problem.empty() && !hasUnexpectedViolation
-        && std::ranges::count(lines, scenario::interpreter::LineReport::Status::Failed,
-                              &scenario::interpreter::LineReport::status)
-        == 0;
+        && !std::ranges::contains(lines, scenario::interpreter::LineReport::Status::Failed,
+                                  &scenario::interpreter::LineReport::status);
 }
 
 ProgramRunResult run(const ProgramSettings& settings, const std::function<bool()>& stopped,

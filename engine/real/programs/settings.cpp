@@ -205,7 +205,7 @@ std::vector<scenario::parser::Setting> withChallenge(std::vector<scenario::parse
     if (const auto challenge = named != given.end() ? findChallenge(named->value) : fail({})) {
         const auto place = named->valuePosition;
         for (const auto& each : (*challenge)->settings) {
-            if (std::ranges::count(given, each.key, &scenario::parser::Setting::key) == 0) {
+            if (!std::ranges::contains(given, each.key, &scenario::parser::Setting::key)) {
                 given.push_back({each.key, each.value, place, place});
             }
         }

@@ -186,8 +186,7 @@ std::string Address::text() const
     if (isPath()) {
         return port == 0 ? host : host + ":" + std::to_string(port);
     }
-    return (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":"
-        + std::to_string(port);
+    return (!host.contains(':') ? host : "[" + host + "]") + ":" + std::to_string(port);
 }
 
 Result<Address> readAddress(std::string_view text, std::uint16_t usualPort)

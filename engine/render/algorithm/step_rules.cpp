@@ -41,7 +41,7 @@ EventId shownStep(const trace::Trace& trace, const trace::ClusterState& state,
         return {};
     }
     const auto counts = [&](NodeId id) {
-        return id && !isClient(id) && (among.empty() || std::ranges::count(among, id) > 0);
+        return id && !isClient(id) && (among.empty() || std::ranges::contains(among, id));
     };
     if (const auto& event = trace[state.event]; counts(event.node)) {
         return enclosingStep(trace, event.kind == trace::Kind::Sync ? event.cause : state.event);
@@ -105,7 +105,7 @@ const StepRule* mainRuleOf(const std::vector<StepRule>& rules)
 bool isViolatedByInjectedBug(const trace::RunInfo& about, const node::RuleCard& rule)
 {
     const auto mistake = trace::CardEvaluator(about, &about.parameters).textAt("mistake");
-    return mistake && std::ranges::count(rule.mistakes, *mistake) > 0;
+    return mistake && std::ranges::contains(rule.mistakes, *mistake);
 }
 
 } // namespace lightcone::render

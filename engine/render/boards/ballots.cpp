@@ -33,7 +33,7 @@ public:
             given != nullptr && given->exists() && given->kind() == describe::ShapeKind::Text;
         const auto names = analysis::requests::namesIn(isText ? given->asText() : std::string());
         for (const auto* node : context.members("rows")) {
-            if (names.empty() || std::ranges::count(names, context.ownNameOf(node->id)) > 0) {
+            if (names.empty() || std::ranges::contains(names, context.ownNameOf(node->id))) {
                 acceptors.push_back(node->id);
             }
         }

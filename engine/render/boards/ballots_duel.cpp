@@ -167,7 +167,7 @@ private:
         const auto centre = at(place);
         const auto color = colorOfRival(proposer);
         const bool chose = !m_context.isQuestionOpen()
-            && std::ranges::count(m_choices, ballot, &ChosenValue::ballot) > 0;
+            && std::ranges::contains(m_choices, ballot, &ChosenValue::ballot);
         const bool isFilled = chose || ballot == m_bids.back().ballot;
         const HitTarget target{HitTarget::Kind::Node, {}, proposer};
         const auto text = std::to_string(ballot);

@@ -164,8 +164,7 @@ std::vector<node::BoardCard> boardsOf(const trace::RunInfo& about)
         cards.push_back({"algorithm"});
     }
     const auto requested = std::ranges::find_if(cards, [&](const auto& card) {
-        return cards.size() > 1
-            && about.scenario.find("# board: " + card.kind) != std::string::npos;
+        return cards.size() > 1 && about.scenario.contains("# board: " + card.kind);
     });
     if (requested != cards.end()) {
         std::rotate(cards.begin(), requested, requested + 1);

@@ -183,7 +183,7 @@ void BoardContext::drawText(TextItem item, double room, const HitTarget& target)
 
 TextItem BoardContext::roleText(const trace::NodeState& node) const
 {
-    const bool isUnheard = std::ranges::count(options.silentNodes, node.id) > 0;
+    const bool isUnheard = std::ranges::contains(options.silentNodes, node.id);
     if (node.life == Life::Crashed || (node.life != Life::Up && !isUnheard)) {
         const auto down = downNodeLabels(about, trace, node.id, state.event, vocabulary).state;
         return {{},

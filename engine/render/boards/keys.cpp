@@ -43,7 +43,7 @@ factsOfHolder(BoardContext& context, const KeyMap& map, const trace::NodeState& 
         return {{life.text, life.color}};
     }
     std::vector<std::pair<std::string, ColorRole>> facts;
-    if (std::ranges::count(map.asked, node.id) > 0
+    if (std::ranges::contains(map.asked, node.id)
         || (context.options.request && context.options.request->involvesNode(node.id))) {
         facts.emplace_back(words.translate("queried"), ColorRole::Cursor);
     }
@@ -263,9 +263,9 @@ void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
         context.visibleNodes(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
             const bool holds = std::ranges::any_of(
                 map.keys, [&](const StoredKey& key) { return key.copy.node == node.id; });
-            return std::ranges::count(map.parts, node.id, &KeyPartition::movesTo) > 0 ? "gets keys"
-                : holds                                                               ? "has keys"
-                                                                                      : "";
+            return std::ranges::contains(map.parts, node.id, &KeyPartition::movesTo) ? "gets keys"
+                : holds                                                              ? "has keys"
+                                                                                     : "";
         });
     const auto shown = holders.size();
     const double pitch = std::floor(std::min(

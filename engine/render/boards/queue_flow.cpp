@@ -135,7 +135,7 @@ private:
                      const QueueBoardData& moving, Instant now)
     {
         for (const auto& flight : flights) {
-            const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;
+            const bool asks = std::ranges::contains(moving.sendIds, flight.message);
             const bool answers = !asks && !m_streams && m_context.trace != nullptr
                 && flight.message.value <= m_context.trace->size()
                 && voiceOf(*m_context.trace, flight.message) == node::Voice::Consent;

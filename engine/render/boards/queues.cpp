@@ -119,7 +119,7 @@ private:
                 return std::ranges::find(m_lanes, &node, &QueueLane::node)->health;
             });
         std::erase_if(m_lanes, [&](const QueueLane& lane) {
-            return std::ranges::count(nodes, lane.node) == 0;
+            return !std::ranges::contains(nodes, lane.node);
         });
         m_shown = m_lanes.size();
     }
@@ -187,7 +187,7 @@ private:
         for (std::size_t i = 0; i < m_shown; ++i) {
             const auto& lane = m_lanes[i];
             const bool isKnown = chooser != nullptr && chooser->state.exists();
-            const bool isChooser = std::ranges::count(m_queues.balancers, lane.node) > 0;
+            const bool isChooser = std::ranges::contains(m_queues.balancers, lane.node);
             column.texts.push_back(isChooser ? "" : isKnown ? textOf(lane) : "?");
             column.cells.push_back(cellAbout(lane, chooser, meaning));
             column.alarms.push_back(meaning == "time" && lane.time

@@ -104,7 +104,7 @@ private:
         m_foldedNodes = all - m_count;
         std::stable_partition(
             m_copies.replicas.begin(), m_copies.replicas.end(),
-            [&](const LogRow& log) { return std::ranges::count(nodes, log.node) > 0; });
+            [&](const LogRow& log) { return std::ranges::contains(nodes, log.node); });
     }
 
     void chooseKeys()

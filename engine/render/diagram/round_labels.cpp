@@ -55,7 +55,7 @@ std::string roundTitleOf(const trace::Trace& trace, const Round& round, EventId 
     const auto title = fillRuleTemplate(
         round.card->title, trace, request ? request : round.begin, number,
         {.entry = request ? entryOfRound(trace.about(), round, message) : nullptr}, vocabulary);
-    const bool readsMessage = round.card->title.find("{message") != std::string::npos;
+    const bool readsMessage = round.card->title.contains("{message");
     if (!title.isComplete || (readsMessage && !request)) {
         return hasRenamedRequest(round, vocabulary) ? std::string() : round.card->request;
     }

@@ -182,9 +182,8 @@ std::string lineOf(const trace::Trace& trace, EventId id)
     const auto& event = trace[id];
     const auto logged = trace::logSourceOf(event);
     const bool hasCardLabel = event.payload
-        && std::ranges::count(trace.about().card.pictures.messages, event.payload->name(),
-                              &node::WordsCard::name)
-            > 0;
+        && std::ranges::contains(trace.about().card.pictures.messages, event.payload->name(),
+                                 &node::WordsCard::name);
     if (!logged || logged->inferred || hasCardLabel) {
         return {};
     }

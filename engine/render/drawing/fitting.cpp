@@ -98,8 +98,8 @@ TextItem fitText(const TextMeasure& measure, TextItem item, double room, double 
         return item;
     }
     item.text = shortForm(item.text);
-    for (auto kept = item.text; measure.width(item.text, item.face, minimum) > room
-         && kept.find(' ') != std::string::npos;) {
+    for (auto kept = item.text;
+         measure.width(item.text, item.face, minimum) > room && kept.contains(' ');) {
         kept.resize(kept.rfind(' '));
         item.text = kept + " …";
     }

@@ -17,7 +17,7 @@ constexpr double bandMargin = 8;
 /// Returns true for a short text with an equals sign, such as "x=1". It gets the data typeface.
 bool resemblesData(const std::string& text)
 {
-    return text.find('=') != std::string::npos && std::ranges::count(text, ' ') <= 2;
+    return text.contains('=') && std::ranges::count(text, ' ') <= 2;
 }
 
 void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const HitTarget& target,

@@ -256,7 +256,7 @@ std::optional<ColorRole> roundColorOf(const trace::Trace& trace, EventId id)
     for (const auto message : {send, analysis::rounds::requestOfReply(trace, send)}) {
         const auto* payload = message ? trace[message].payload.get() : nullptr;
         if (payload != nullptr
-            && std::ranges::count(rounds, payload->name(), &node::RoundCard::request) > 0) {
+            && std::ranges::contains(rounds, payload->name(), &node::RoundCard::request)) {
             return typeColor(*payload, Channel::Message);
         }
     }

@@ -142,8 +142,7 @@ void explainMessages(LegendSampleBuilder& samples, const node::Card& card, const
     samples.next(words.refusal);
     samples.pill(words.terms.translate("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0},
                  ColorRole::Panel);
-    if (std::ranges::count(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
-            > 0
+    if (std::ranges::contains(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
         && stagingOf(words.terms).shows("heartbeats") && stagingOf(words.terms).messages.all) {
         samples.next(words.heartbeat);
         samples.link({ColorRole::Faint, 1, Dash::Solid, 0.25});

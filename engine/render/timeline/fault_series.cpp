@@ -15,9 +15,8 @@ namespace {
 bool startsNodeCondition(faults::actions::Verb verb)
 {
     return roleOf(verb) == faults::actions::VerbRole::StartsFault
-        && std::ranges::count(trace::nodeConditionCards(), cardOf(verb).word,
-                              &trace::NodeConditionCard::word)
-        > 0;
+        && std::ranges::contains(trace::nodeConditionCards(), cardOf(verb).word,
+                                 &trace::NodeConditionCard::word);
 }
 
 } // namespace

@@ -49,7 +49,7 @@ const TimeSpan* newestSpanIn(const TimeSpans& spans, Instant from, Instant to)
 std::size_t CutLinks::sideOf(NodeId node) const
 {
     const auto side = std::ranges::find_if(
-        sides, [node](const auto& each) { return std::ranges::count(each, node) > 0; });
+        sides, [node](const auto& each) { return std::ranges::contains(each, node); });
     return static_cast<std::size_t>(side - sides.begin());
 }
 
@@ -337,11 +337,11 @@ std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index,
             const auto isRecent = [&](const TimeSpans* spans) {
                 return newestSpanIn(*spans, since, now) != nullptr;
             };
-            const bool differs = std::ranges::count(apart, member.id) > 0
+            const bool differs = std::ranges::contains(apart, member.id)
                 || std::ranges::any_of(index.impairmentsOf(member.id), isRecent)
                 || (role != nullptr
                     && (!foldsBusy || (role->isOpen() && role->tone != describe::Tone::Busy)));
-            if (!differs && std::ranges::count(members, member.id) > 0) {
+            if (!differs && std::ranges::contains(members, member.id)) {
                 equal[{member.tier, member.role, cuts != nullptr ? cuts->sideOf(member.id) : 0}]
                     .push_back(member.id);
             }

@@ -123,7 +123,7 @@ bool OverviewMeters::incrementIfMetered(NodeId node, std::string_view kind, std:
 {
     const auto track = m_tracks.find(node);
     const bool counts = track != m_tracks.end() && track->second.card().kind == kind
-        && std::ranges::count(track->second.card().names, name) > 0;
+        && std::ranges::contains(track->second.card().names, name);
     if (counts) {
         track->second.addDelta(at, 1);
     }

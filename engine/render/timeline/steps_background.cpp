@@ -61,7 +61,7 @@ bool BackgroundTraffic::contains(EventId id) const
     const auto& event = m_frame.trace[id];
     const auto* matches = m_frame.options.matches;
     if (!isUnderLoad(id) || (matches != nullptr && m_frame.matchesFilter(id))
-        || std::ranges::count(m_frame.options.highlight.messages, id) > 0) {
+        || std::ranges::contains(m_frame.options.highlight.messages, id)) {
         return false;
     }
     if (event.kind == Kind::Note) {

@@ -56,7 +56,7 @@ bool hasWholeStage(const TimelineOptions& options)
 const std::vector<NodeId>* TimelineOptions::groupOf(NodeId node) const
 {
     const auto group = std::ranges::find_if(
-        groups, [node](const auto& each) { return std::ranges::count(each, node) > 0; });
+        groups, [node](const auto& each) { return std::ranges::contains(each, node); });
     return group != groups.end() ? &*group : nullptr;
 }
 

@@ -199,7 +199,7 @@ bool needsNoState(const node::WordsCard& card)
         const auto next = terms.find(joint);
         terms.remove_prefix(next == std::string_view::npos ? terms.size() : next + joint.size());
     }
-    return card.words.find('{') == std::string::npos;
+    return !card.words.contains('{');
 }
 
 const node::WordsCard* statelessCard(const std::vector<node::WordsCard>& cards,
@@ -309,8 +309,7 @@ std::string labelWithinWidth(const TextMeasure& measure, const MessageLabel& lab
     }
     // Drop clauses from the end until the text fits.
     for (auto text = label.text; !text.empty();) {
-        if (text.find("…") == std::string::npos
-            && measure.width(text, Typeface::UiBold, size) <= width) {
+        if (!text.contains("…") && measure.width(text, Typeface::UiBold, size) <= width) {
             return text;
         }
         std::size_t end = 0;

@@ -170,7 +170,7 @@ ArrowStyle arrowStyleOfVoice(const TimelineFrame& frame, EventId message, double
 bool isSpokenOf(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     const auto& highlighted = frame.options.highlight;
-    return std::ranges::count(highlighted.messages, arrow.begin) > 0
+    return std::ranges::contains(highlighted.messages, arrow.begin)
         || std::ranges::any_of(highlighted.links, [&](const auto& link) {
                // A light cone starts at one particular message, so the link's direction matters.
                if (frame.staging.shows("cone")) {

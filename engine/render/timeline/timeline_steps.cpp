@@ -113,7 +113,7 @@ void drawRounds(TimelineFrame& frame, const MessageDiagram& diagram)
                               {round.color, 1.6, round.end ? Dash::Solid : Dash::Dashed}, false,
                               round.hitTarget, isDimmed);
         for (const auto& arrow : diagram.arrows) {
-            if (std::ranges::count(arrow.rounds, i) > 0) {
+            if (std::ranges::contains(arrow.rounds, i)) {
                 frame.namedEvents.insert(arrow.hitTarget.event);
             }
         }

@@ -62,8 +62,8 @@ std::vector<std::string> requestSamplesOf(const trace::RunInfo& about)
 {
     auto samples = examplesOf(about);
     for (const auto& request : about.card.requests) {
-        if (std::ranges::count(about.card.pictures.examples, request.name, &node::WordsCard::name)
-            == 0) {
+        if (!std::ranges::contains(about.card.pictures.examples, request.name,
+                                   &node::WordsCard::name)) {
             samples.push_back(request.sample);
         }
     }
@@ -125,7 +125,7 @@ std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about,
         const auto receiver = !card.to.empty() ? receiverOf(about, state, card.to, selected)
             : isRunning(*node)                 ? selected
                                                : NodeId();
-        const bool lacksOther = !other && card.request.find("{other}") != std::string::npos;
+        const bool lacksOther = !other && card.request.contains("{other}");
         if (receiver && !lacksOther
             && ValueFormatter(about, *node).holdsForNode(card.when, selected)) {
             auto line = "request " + card.request + " to " + about.nameOf(receiver);

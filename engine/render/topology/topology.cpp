@@ -79,7 +79,7 @@ Drawing drawRegions(LinkCanvas& wiring, std::vector<Rect>& frames)
     Drawing names;
     for (std::size_t i = 0; i < context.about.regions.size(); ++i) {
         const auto& region = context.about.regions[i];
-        const auto isOwn = [&](NodeId node) { return std::ranges::count(region.nodes, node) > 0; };
+        const auto isOwn = [&](NodeId node) { return std::ranges::contains(region.nodes, node); };
         Point low{context.options.width, context.options.height};
         Point high{};
         for (const auto& [node, card] : wiring.layout.nodes) {

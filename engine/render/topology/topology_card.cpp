@@ -53,7 +53,7 @@ std::string clockFaultOf(const trace::NodeState& node)
         return (ahead ? "+" : "−") + toText(ahead ? node.clockOffset : -node.clockOffset);
     }
     auto rate = std::to_string(node.clockRate).substr(0, 5);
-    while (rate.find('.') != std::string::npos && (rate.back() == '0' || rate.back() == '.')) {
+    while (rate.contains('.') && (rate.back() == '0' || rate.back() == '.')) {
         rate.pop_back();
     }
     return "×" + rate;
@@ -133,7 +133,7 @@ public:
         , m_role(roleOf(context.about, node, m_vocabulary))
         , m_isCovered(context.isHiddenByQuestion(node.state, Facet::Role))
         , m_isOld(node.life != Life::Crashed
-                  && std::ranges::count(context.options.silentNodes, node.id) > 0)
+                  && std::ranges::contains(context.options.silentNodes, node.id))
         , m_down(node.life == Life::Crashed || node.life == Life::NotStarted || m_isOld)
         , m_left(rect.x + (rect.width < 90 ? 6 : 9))
         , m_right(rect.x + rect.width - (m_left - rect.x))
@@ -421,7 +421,7 @@ private:
             return fieldsSummary(state, m_context);
         }
         // A badge that only names a key adds nothing to the key's value.
-        if (badges.empty() || std::ranges::count(keys, badges) > 0) {
+        if (badges.empty() || std::ranges::contains(keys, badges)) {
             return data;
         }
         return data.empty() ? badges : badges + " · " + data;

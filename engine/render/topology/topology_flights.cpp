@@ -249,7 +249,7 @@ private:
             if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
                 || m_ended.size() >= maxEnded
                 || !stagingOf(m_options.vocabulary).showsMessage(*trace, id)
-                || std::ranges::count(state.flights, id, &trace::InFlightMessage::message) > 0) {
+                || std::ranges::contains(state.flights, id, &trace::InFlightMessage::message)) {
                 continue;
             }
             const auto& sent = (*trace)[id];

@@ -73,7 +73,7 @@ std::map<NodeId, std::string> appearanceKeysOf(const trace::RunInfo& about,
 bool isAlwaysDrawn(const trace::RunInfo& about, const trace::NodeState& node,
                    const TopologyOptions& options)
 {
-    return node.id == options.selected || std::ranges::count(options.highlight.nodes, node.id) > 0
+    return node.id == options.selected || std::ranges::contains(options.highlight.nodes, node.id)
         || (node.life == trace::Life::Up && roleOf(about, node, {}).tone == describe::Tone::Strong);
 }
 

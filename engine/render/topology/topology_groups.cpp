@@ -74,7 +74,7 @@ std::vector<std::vector<Rect>> areasOf(const NodeGroup& group, const TopologyLay
 {
     const auto hull = hullAround(group.cards, 0);
     if (std::ranges::none_of(layout.nodes, [&](const auto& each) {
-            return std::ranges::count(group.cards, each.second) == 0
+            return !std::ranges::contains(group.cards, each.second)
                 && hullContains(hull, each.second.centre());
         })) {
         return {group.cards};

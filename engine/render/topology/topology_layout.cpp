@@ -64,7 +64,7 @@ MemberRows castOf(const trace::RunInfo& about)
     for (const auto& region : about.regions) {
         std::vector<std::size_t> places;
         for (std::size_t i = 0; i < cast.members.size(); ++i) {
-            if (std::ranges::count(region.nodes, cast.members[i]->id) > 0) {
+            if (std::ranges::contains(region.nodes, cast.members[i]->id)) {
                 places.push_back(i);
             }
         }
@@ -262,7 +262,7 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
         regionHeading + (cast.rows.empty() ? 26 : 6);
     const double spare = area.height - above - 2 - choice.extent.height;
     const double step = spare / static_cast<double>(std::max<std::size_t>(lines, 2) - 1);
-    const bool isWhole = std::ranges::count(places, 0.0, &Rect::width) == 0;
+    const bool isWhole = !std::ranges::contains(places, 0.0, &Rect::width);
     if (!isWhole || width < choice.narrowest
         || step < (lines > 1 ? choice.extent.height + choice.between : 0)) {
         return std::nullopt;

@@ -65,8 +65,7 @@ const RequestStatusFinder::FieldIndices& RequestStatusFinder::fieldsOf(const nod
     for (std::size_t i = 0; record->kind == ShapeKind::Record && i < record->fields.size(); ++i) {
         const auto& field = *record->fields[i].shape;
         const auto has = [&](Tone tone) {
-            return std::ranges::count(field.enumerators, tone, &describe::EnumeratorShape::tone)
-                > 0;
+            return std::ranges::contains(field.enumerators, tone, &describe::EnumeratorShape::tone);
         };
         if (field.kind == ShapeKind::Enum && has(Tone::Good) && has(Tone::Bad)) {
             place->second.outcome = i;

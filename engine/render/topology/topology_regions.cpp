@@ -34,7 +34,7 @@ void layOutClientsInRegions(TopologyLayout& layout, const trace::RunInfo& about,
         }
         NodeId first;
         for (const auto client : corner ? clients : std::span<const NodeId>()) {
-            if (std::ranges::count(region.nodes, client) > 0) {
+            if (std::ranges::contains(region.nodes, client)) {
                 first = first ? first : client;
                 layout.clients[client] = {corner->x, corner->y - regionHeading + 3, tagWidth,
                                           regionHeading - 6};

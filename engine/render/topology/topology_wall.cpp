@@ -457,7 +457,7 @@ SideByNode sidesOf(const trace::ClusterState& state, const TopologyLayout& layou
     // Sort the groups by size. A shared card counts once for each node that it represents.
     std::ranges::stable_sort(groups, std::greater<>(), [&](const std::vector<NodeId>& cards) {
         return std::ssize(cards) + std::ranges::count_if(layout.folded, [&](const auto& each) {
-                   return each.first != each.second && std::ranges::count(cards, each.second) > 0;
+                   return each.first != each.second && std::ranges::contains(cards, each.second);
                });
     });
     SideByNode sides;

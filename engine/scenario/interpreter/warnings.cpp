@@ -126,7 +126,7 @@ void Interpreter::onRulesRemoved(const std::vector<ActiveRule>& before,
     for (const auto& old : before) {
         const auto rule = std::ranges::find(m_rules, old.id, &AddedRule::id);
         if (rule == m_rules.end()
-            || std::ranges::count(network.rules(), old.id, &ActiveRule::id) > 0) {
+            || std::ranges::contains(network.rules(), old.id, &ActiveRule::id)) {
             continue;
         }
         if (old.timesApplied == 0) {

@@ -10,7 +10,7 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
 {
     constexpr std::uint64_t furthest = 2000; // how many events before the text are searched
     const auto highlighted = [&](NodeId node) {
-        return std::ranges::count(focus.nodes, node) > 0
+        return std::ranges::contains(focus.nodes, node)
             || std::ranges::any_of(focus.links, [&](const auto& link) {
                    return link.first == node || link.second == node;
                });
@@ -36,10 +36,10 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
             best = {};
             bestRank = 0;
         }
-        const int rank = std::ranges::count(focus.messages, EventId(id)) > 0 ? 3
-            : highlighted(event.node)                                        ? 2
-            : sends && highlighted(event.peer)                               ? 1
-                                                                             : 0;
+        const int rank = std::ranges::contains(focus.messages, EventId(id)) ? 3
+            : highlighted(event.node)                                       ? 2
+            : sends && highlighted(event.peer)                              ? 1
+                                                                            : 0;
         const auto reason = rank > bestRank ? render::reasonOf(trace, EventId(id)) : std::nullopt;
         if (reason && reason->kind == node::Reason::Kind::Refuses) {
             best = EventId(id);

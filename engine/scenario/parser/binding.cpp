@@ -347,7 +347,7 @@ private:
     [[nodiscard]] bool isEligible(std::size_t node, RequiredLife fit) const
     {
         return fits(m_cluster->life(node), fit)
-            && std::ranges::count(m_except, m_cluster->id(node)) == 0;
+            && !std::ranges::contains(m_except, m_cluster->id(node));
     }
 
     [[nodiscard]] NodeId byQuery(const NodeReference& who, RequiredLife fit) const

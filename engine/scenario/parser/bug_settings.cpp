@@ -80,7 +80,7 @@ std::vector<Setting> settingsForBug(const ClusterLine& cluster, BugSettings need
     expected += needs == BugSettings::Helpful ? " " + mistake->helpfulSettings : "";
     std::vector<Setting> added;
     for (const auto& [setting, excluded] : neededSettingsIn(expected)) {
-        const bool written = std::ranges::count(cluster.settings, setting.key, &Setting::key) > 0;
+        const bool written = std::ranges::contains(cluster.settings, setting.key, &Setting::key);
         if (excluded || written || isInForce(setting, **plan)) {
             continue;
         }

@@ -186,7 +186,7 @@ bool mayRepeat(const HeaderEntry& entry, std::string_view part)
 {
     constexpr std::array<std::string_view, 8> anywhere{"do",  "solution", "better", "figure",
                                                        "and", "never",    "else",   "for"};
-    return std::ranges::count(anywhere, part) != 0
+    return std::ranges::contains(anywhere, part)
         || (entry.key == "task" && (part == "then" || part == "button"));
 }
 
@@ -196,7 +196,7 @@ void findTypos(const HeaderEntry& entry, std::vector<ExerciseDiagnostic>& typos)
     const auto known = partsOfEntry(entry.key);
     for (const auto& part : entry.parts) {
         const auto& first = *std::ranges::find(entry.parts, part.key, &HeaderEntry::key);
-        if (std::ranges::count(known, part.key) == 0) {
+        if (!std::ranges::contains(known, part.key)) {
             typos.push_back({part.line,
                              fmt::format("a {} has no part '{}'; {}", entry.key, part.key,
                                          suggestion(part.key, known))});

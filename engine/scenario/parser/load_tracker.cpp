@@ -56,8 +56,7 @@ std::optional<std::string> initialLoadLine(const trace::Trace& trace)
         const auto act = faults::actions::parseActEvent(trace[id]);
         const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr;
         if (load != nullptr && !load->stop
-            && std::ranges::count(load->settings, "duration", &faults::actions::Setting::key)
-                == 0) {
+            && !std::ranges::contains(load->settings, "duration", &faults::actions::Setting::key)) {
             return faults::actions::toText(*load);
         }
     }

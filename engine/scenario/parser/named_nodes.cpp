@@ -50,7 +50,7 @@ std::optional<Error> roleComparedIn(const std::vector<analysis::query::Token>& t
         const auto& role = tokens[isNameFirst ? i + 2 : i];
         if ((sign == "==" || sign == "!=" || sign == "=" || sign == "is") && name.kind == Kind::Word
             && role.kind == Kind::Word && named.contains(name.text) && isRoleOf(card, role.text)
-            && std::ranges::count(open, true) == 0) {
+            && !std::ranges::contains(open, true)) {
             const auto& field = card.state->fields[*card.state->fieldWith(describe::Facet::Role)];
             return fail(fmt::format("'{0}' is a role, which several nodes can have: did you mean "
                                     "'any({1} == {0} and id {2} {3})'?",

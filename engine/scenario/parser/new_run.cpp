@@ -43,7 +43,7 @@ std::vector<Setting> regionParameters(const trace::RunInfo& about, const node::B
     std::vector<std::string> homes;
     for (const auto& member : about.members) {
         for (const auto& region : about.regions) {
-            if (std::ranges::count(region.nodes, member.id) > 0
+            if (std::ranges::contains(region.nodes, member.id)
                 && trace::CardEvaluator(about, nullptr, member.id).holds(paths["rows"])) {
                 homes.push_back(region.name);
             }
@@ -53,8 +53,8 @@ std::vector<Setting> regionParameters(const trace::RunInfo& about, const node::B
     const auto& regions = about.regions;
     for (std::size_t a = 0; a < regions.size(); ++a) {
         for (auto b = a + 1; b < regions.size(); ++b) {
-            if (std::ranges::count(homes, regions[a].name) > 0
-                && std::ranges::count(homes, regions[b].name) > 0) {
+            if (std::ranges::contains(homes, regions[a].name)
+                && std::ranges::contains(homes, regions[b].name)) {
                 distances.push_back(fmt::format("{} {} {}", regions[a].name, regions[b].name,
                                                 toScenarioText(regions[a].latencies[b])));
             }
@@ -108,14 +108,14 @@ std::string NewRunDefaults::loadLine(std::uint32_t requestsASecond) const
 
 std::vector<Setting> measuredLimitsFor(const node::Card& card)
 {
-    if (std::ranges::count(card.pictures.boards, "queues", &node::BoardCard::kind) > 0) {
+    if (std::ranges::contains(card.pictures.boards, "queues", &node::BoardCard::kind)) {
         return {};
     }
     std::vector<Setting> limits{{"cpuTime", "10us"}, {"nodeBandwidth", "80MB/s"}};
     // Omit a limit if the protocol has a parameter of the same name, which would receive the value
     // instead.
     std::erase_if(limits, [&](const Setting& each) {
-        return std::ranges::count(card.parameters, each.key, &node::ParameterCard::name) > 0;
+        return std::ranges::contains(card.parameters, each.key, &node::ParameterCard::name);
     });
     return limits;
 }
@@ -148,7 +148,7 @@ NewRunDefaults newRunDefaultsFor(const ClusterLine& cluster)
                       std::back_inserter(proposal.simulationSettings));
     for (auto* settings : {&proposal.parameters, &proposal.simulationSettings}) {
         std::erase_if(*settings, [&](const Setting& each) {
-            return std::ranges::count(cluster.settings, each.key, &Setting::key) > 0;
+            return std::ranges::contains(cluster.settings, each.key, &Setting::key);
         });
     }
     for (auto& setting : proposal.simulationSettings) {

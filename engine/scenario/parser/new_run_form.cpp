@@ -187,7 +187,7 @@ std::string singleMessageScenario(const NewRunForm& form, const node::Card& card
     auto parameters =
         parsed ? newRunDefaultsFor(parsed->cluster).parameters : std::vector<Setting>();
     std::erase_if(parameters, [&](const Setting& setting) {
-        return std::ranges::count(form.onlyUnderLoad, setting.key) > 0;
+        return std::ranges::contains(form.onlyUnderLoad, setting.key);
     });
     text += fmt::format("{}{} clients={}\n", parameters.empty() ? "" : " ", toText(parameters),
                         clientsForSingleMessages);

@@ -382,7 +382,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
 {
     auto& act = std::get<Act>(line.statement);
     if (auto* load = std::get_if<Load>(&act); load != nullptr && !load->stop) {
-        if (std::ranges::count(load->settings, "duration", &Setting::key) > 0) {
+        if (std::ranges::contains(load->settings, "duration", &Setting::key)) {
             throw failAt(where, "expected 'for' or the setting 'duration', not both");
         }
         load->settings.push_back({"duration", toScenarioText(length), where, where});
@@ -464,8 +464,7 @@ void readRegions(const faults::actions::LogicalLine& sentence, ClusterLine& clus
 {
     WordReader words(sentence);
     const auto where = words.sourcePosition();
-    if (std::ranges::count(cluster.settings, faults::actions::geographySetting, &Setting::key)
-        > 0) {
+    if (std::ranges::contains(cluster.settings, faults::actions::geographySetting, &Setting::key)) {
         words.throwError("expected a regions line or the setting 'geography', not both", where);
     }
     words.take("regions");

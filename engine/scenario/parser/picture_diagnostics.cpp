@@ -258,7 +258,7 @@ private:
 
     [[nodiscard]] bool isParameter(const std::string& name) const
     {
-        return std::ranges::count(m_card.parameters, name, &node::ParameterCard::name) > 0;
+        return std::ranges::contains(m_card.parameters, name, &node::ParameterCard::name);
     }
 
     void checkParameters(std::string_view condition)
@@ -294,7 +294,7 @@ private:
              open = reported.find('{', open + 1)) {
             const auto path = reported.substr(open + 1, reported.find('}', open) - open - 1);
             const auto root = path.substr(0, path.find('.'));
-            if (std::ranges::count(places, root) == 0) {
+            if (!std::ranges::contains(places, root)) {
                 unknown("place", root, places);
             } else if (root == "parameters") {
                 checkParameters(path);
@@ -318,7 +318,7 @@ private:
                 rule.told,
                 {"node", "from", "1", "2", "3", "message", "before", "after", "parameters"});
             for (const auto& mistake : rule.mistakes) {
-                if (std::ranges::count(mistakes, mistake) == 0) {
+                if (!std::ranges::contains(mistakes, mistake)) {
                     unknown("mistake", mistake, mistakes);
                 }
             }
@@ -349,9 +349,9 @@ private:
         auto known = partsBetween(kind->paths, " ");
         known.emplace_back("role");
         for (const auto& [meaning, path] : board.fields) {
-            if (std::ranges::count(known, meaning) > 0) {
+            if (std::ranges::contains(known, meaning)) {
                 checkMeaning(path);
-            } else if (std::ranges::count(words, meaning) == 0) {
+            } else if (!std::ranges::contains(words, meaning)) {
                 auto both = known;
                 both.insert(both.end(), words.begin(), words.end());
                 unknown("meaning", meaning, std::move(both));
@@ -381,7 +381,7 @@ private:
         checkParameters(
             boost::replace_all_copy(boost::replace_all_copy(row.when, "+", " and "), ">", " and "));
         const auto expect = [&](std::string_view what, const std::string& word, const auto& known) {
-            if (std::ranges::count(known, word) == 0) {
+            if (!std::ranges::contains(known, word)) {
                 unknown(what, word, known);
             }
         };
@@ -433,7 +433,7 @@ private:
         std::ranges::transform(m_card.pictures.waits, std::back_inserter(names),
                                &node::WaitCard::name);
         for (const auto& name : waits) {
-            if (std::ranges::count(names, name) == 0) {
+            if (!std::ranges::contains(names, name)) {
                 unknown("wait", name, names);
             }
         }
@@ -467,7 +467,7 @@ private:
         const auto role =
             m_card.state ? m_card.state->fieldWith(describe::Facet::Role) : std::nullopt;
         for (const auto& [meaning, value] : row.fields) {
-            if (std::ranges::count(meanings, meaning) == 0) {
+            if (!std::ranges::contains(meanings, meaning)) {
                 unknown("meaning", meaning, meanings);
             } else if (const auto known = choices.find(meaning); known != choices.end()) {
                 if (const auto words = partsBetween(known->second, " ");
@@ -507,7 +507,7 @@ private:
         const auto checkNames = [this](const char* what, const std::string& names,
                                        const std::vector<std::string>& known) {
             for (const auto& name : partsBetween(names, "|")) {
-                if (std::ranges::count(known, name) == 0) {
+                if (!std::ranges::contains(known, name)) {
                     unknown(what, name, known);
                 }
             }

@@ -40,7 +40,7 @@ bool isDistinctPart(std::string_view word)
 {
     constexpr std::array<std::string_view, 6> words{"goal",   "hint",   "solution",
                                                     "button", "slider", "switch"};
-    return std::ranges::count(words, word) != 0;
+    return std::ranges::contains(words, word);
 }
 
 /// Sorts the lines below the title into the summary, the entries and their parts.
@@ -52,7 +52,7 @@ public:
         for (std::size_t i = 1; i < lines.size(); ++i) {
             const auto& line = lines[i];
             auto entry = entryIn(line);
-            if (std::ranges::count(openingKeys, entry.key) != 0) {
+            if (std::ranges::contains(openingKeys, entry.key)) {
                 entries.push_back(std::move(entry));
                 m_indent = line.indent;
             } else if (!m_indent || line.indent < *m_indent + deeperIndent) {
@@ -76,11 +76,11 @@ private:
     {
         const std::vector<std::string> offers{"try", "task", "control"};
         const auto* meant = closestMatch(line.key, offers);
-        if (m_indent && std::ranges::count(partsOfEntry(entries.back().key), line.key) != 0) {
+        if (m_indent && std::ranges::contains(partsOfEntry(entries.back().key), line.key)) {
             typos.push_back({line.line,
                              fmt::format("expected '{}:' to be indented two spaces more than '{}:'",
                                          line.key, entries.back().key)});
-        } else if (meant != nullptr && std::ranges::count(partsOfEntry(*meant), keyBelow) != 0) {
+        } else if (meant != nullptr && std::ranges::contains(partsOfEntry(*meant), keyBelow)) {
             typos.push_back(
                 {line.line,
                  fmt::format("unknown lesson entry '{}'; did you mean '{}'?", line.key, *meant)});
@@ -93,7 +93,7 @@ private:
     {
         const auto& open = entries.back();
         const auto known = partsOfEntry(open.key);
-        const bool isKnown = std::ranges::count(known, key) != 0;
+        const bool isKnown = std::ranges::contains(known, key);
         if (known.empty() || key.empty() || key.find_first_of(" \"") != std::string::npos) {
             return false;
         }
@@ -118,7 +118,7 @@ private:
         }
         const auto word = line.text.substr(0, line.text.find(' '));
         if (!open.parts.empty() && line.indent <= m_partIndent && isDistinctPart(word)
-            && std::ranges::count(partsOfEntry(open.key), word) != 0) {
+            && std::ranges::contains(partsOfEntry(open.key), word)) {
             typos.push_back({line.number, fmt::format("expected a colon after '{}'", word)});
         }
         auto& continued = open.parts.empty() ? open : open.parts.back();
@@ -153,7 +153,7 @@ std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& 
         const auto known = partsOfEntry(entry.key);
         const auto part = std::ranges::find_if(entry.parts, [&](const HeaderEntry& each) {
             return (each.line > end || entry.line == title)
-                && std::ranges::count(known, each.key) != 0;
+                && std::ranges::contains(known, each.key);
         });
         if (part == entry.parts.end() && (entry.key != "task" || entry.line <= end)) {
             continue;

@@ -200,7 +200,7 @@ std::vector<std::string> stageTexts(const Scenario& scenario)
             return ascii::isAlpha(a) && ascii::isAlpha(b);
         };
         if (std::ranges::adjacent_find(pattern, areLetters) != pattern.end()
-            && std::ranges::count(texts, pattern) == 0) {
+            && !std::ranges::contains(texts, pattern)) {
             texts.push_back(std::move(pattern));
         }
     };

@@ -85,7 +85,7 @@ std::vector<std::string> roleNamesOf(const trace::RunInfo& about)
         }
     }
     for (const auto& member : about.members) {
-        if (!member.role.empty() && std::ranges::count(names, member.role) == 0) {
+        if (!member.role.empty() && !std::ranges::contains(names, member.role)) {
             names.push_back(member.role);
         }
     }
@@ -147,7 +147,7 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::RunInfo& about)
         return;
     }
     auto known = roleNamesOf(about);
-    const bool isRole = std::ranges::count(known, word) > 0;
+    const bool isRole = std::ranges::contains(known, word);
     for (const auto& member : about.members) {
         known.push_back(member.name);
         if (member.name == word || member.role == word) {
@@ -186,7 +186,7 @@ BoundGauge::Formula BoundGauge::formulaOf(const std::optional<SourceText>& sourc
 
 bool BoundGauge::mayBeOn(const node::Member& member) const
 {
-    return m_onMembers && (m_members.empty() || std::ranges::count(m_members, member.id) > 0);
+    return m_onMembers && (m_members.empty() || std::ranges::contains(m_members, member.id));
 }
 
 Datum BoundGauge::valueOf(const Formula& formula, const analysis::query::ClusterView& cluster,
@@ -204,7 +204,7 @@ Datum BoundGauge::valueOf(const Formula& formula, const analysis::query::Cluster
 
 bool BoundGauge::isOn(const analysis::query::ClusterView& cluster, std::size_t index) const
 {
-    return (m_members.empty() || std::ranges::count(m_members, cluster.id(index)) > 0)
+    return (m_members.empty() || std::ranges::contains(m_members, cluster.id(index)))
         && (!m_chosen || valueOf(m_chosen, cluster, index).truth);
 }
 

@@ -35,7 +35,7 @@ std::string knownName(const SourceText& word, const KnownNames& known, const std
         capital[0] = ascii::toUpper(capital[0]);
     }
     for (const auto& name : {word.text, capital}) {
-        if (std::ranges::count(known, name) > 0) {
+        if (std::ranges::contains(known, name)) {
             return name;
         }
     }
@@ -225,7 +225,7 @@ private:
         const auto isBetweenNodes = [&shape = m_about.card.message](const std::string& name) {
             return shape
                 && (shape->name == name
-                    || std::ranges::count(shape->fields, name, &describe::FieldShape::name) > 0);
+                    || std::ranges::contains(shape->fields, name, &describe::FieldShape::name));
         };
         if (words.empty()) {
             shown.all = on;
@@ -347,7 +347,7 @@ private:
         std::ranges::copy(render::boardTabsOf(m_about, {}), std::back_inserter(cards));
         KnownNames names;
         for (const auto& board : render::boardSchemas()) {
-            if (std::ranges::count(cards, board.kind, &node::BoardCard::kind) > 0) {
+            if (std::ranges::contains(cards, board.kind, &node::BoardCard::kind)) {
                 names.emplace_back(board.kind);
                 addWordsOf(board.views, names);
             }

@@ -57,8 +57,7 @@ std::string outsideQuotes(std::string_view text)
 std::string strayMarkOf(const describe::Value& value, const std::string& unquoted)
 {
     if (value.kind() == describe::ShapeKind::Text) {
-        return unquoted.find(value.asText()) != std::string::npos ? strayMarkOf(value.asText())
-                                                                  : "";
+        return unquoted.contains(value.asText()) ? strayMarkOf(value.asText()) : "";
     }
     for (const auto& child : value.children()) {
         if (auto found = strayMarkOf(child, unquoted); !found.empty()) {
@@ -71,9 +70,7 @@ std::string strayMarkOf(const describe::Value& value, const std::string& unquote
 std::string strayMarkOf(const SourceText& words, const Plan& plan)
 {
     const auto unquoted = outsideQuotes(words.text);
-    const auto occurs = [&](const StrayPunctuation& each) {
-        return unquoted.find(each.mark) != std::string::npos;
-    };
+    const auto occurs = [&](const StrayPunctuation& each) { return unquoted.contains(each.mark); };
     if (plan.protocol == nullptr || std::ranges::none_of(strayMarks, occurs)) {
         return {};
     }

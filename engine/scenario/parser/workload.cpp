@@ -161,7 +161,7 @@ Result<std::vector<node::RequestShare>> plainMix(const node::Protocol& protocol,
         return fail(card.id + " takes no requests");
     }
     const auto& first = card.requests.front();
-    if (std::ranges::count(card.pictures.examples, first.name, &node::WordsCard::words) != 0) {
+    if (std::ranges::contains(card.pictures.examples, first.name, &node::WordsCard::words)) {
         const auto sample = requestOf(SourceText{first.sample}, protocol, names);
         if (!sample || !setup || !isAccepted(**sample, protocol, setup)) {
             return parseMix("{" + first.name + "}", protocol, names);

@@ -70,7 +70,7 @@ void readVariation(WordReader& words, ExperimentDesign& design)
         words.throwError("expected each value once", rest.position());
     }
     if (design.variations.size() == maxVariations
-        || std::ranges::count(design.variations, variation.key, &Variation::key) > 0) {
+        || std::ranges::contains(design.variations, variation.key, &Variation::key)) {
         words.throwError("expected one or two different settings to vary", rest.position());
     }
     design.variations.push_back(std::move(variation));
@@ -128,7 +128,7 @@ Expectation readExpectation(WordReader& words)
 {
     Expectation expectation{words.logicalLine().source.text, words.logicalLine().source.position()};
     const auto oneOf = [&](std::initializer_list<std::string_view> known, const char* expected) {
-        if (std::ranges::count(known, words.peek()) == 0) {
+        if (!std::ranges::contains(known, words.peek())) {
             words.throwExpected(expected);
         }
         return words.take(expected);

@@ -152,7 +152,7 @@ void bindMeasure(Experiment& experiment)
         line.name = experiment.variables.front().card.measure;
     }
     line.name = line.name.empty() ? "p99" : line.name;
-    if (line.name.find(',') != std::string::npos) {
+    if (line.name.contains(',')) {
         throw failAt(line.location,
                      "expected one measure, found a list: make an experiment for each");
     }
@@ -247,7 +247,7 @@ void provideClients(Experiment& experiment)
 {
     const auto& design = experiment.design;
     if (!valueOf(design.cluster.settings, "clients").empty() || hasFork(design)
-        || std::ranges::count(design.variations, "clients", &Variation::key) > 0) {
+        || std::ranges::contains(design.variations, "clients", &Variation::key)) {
         return;
     }
     const auto own = experiment.cluster->settings.clients;
@@ -444,7 +444,7 @@ std::vector<std::size_t> casesWith(const Experiment& experiment, const std::vect
     std::vector<std::size_t> places;
     for (std::size_t i = 0; i < experiment.cases.size(); ++i) {
         if (std::ranges::all_of(values, [&](const Setting& each) {
-                return std::ranges::count(experiment.cases[i].values, each) > 0;
+                return std::ranges::contains(experiment.cases[i].values, each);
             })) {
             places.push_back(i);
         }

@@ -342,7 +342,7 @@ remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& fau
     for (auto& each : all) {
         const bool isMeasured = each.line == 0 && card.needs == MeasureCard::Needs::LossWitness;
         if (!isMeasured && each.text != faults.lateFault()
-            && std::ranges::count(kept, each.line, &scenario::interpreter::RunWarning::line) == 0) {
+            && !std::ranges::contains(kept, each.line, &scenario::interpreter::RunWarning::line)) {
             kept.push_back({each.line, {}, std::move(each.text)});
         }
     }

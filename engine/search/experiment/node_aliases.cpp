@@ -117,7 +117,7 @@ void NodeAliases::addRepair(const session::PastAct& past)
             ? endOfFault(start)
             : session::withTargetsOfFault(past.pinned, fault.original, fault.transferred,
                                           unmatched);
-        if (std::ranges::count(repairs, repair) == 0) {
+        if (!std::ranges::contains(repairs, repair)) {
             repairs.push_back(std::move(repair));
         }
     }

@@ -223,7 +223,7 @@ ExperimentOutcome::highestLoadIn(const std::vector<std::size_t>& sweep) const
 const Comparison* ExperimentOutcome::comparisonOf(std::size_t index) const
 {
     const auto found = std::ranges::find_if(comparisons, [&](const Comparison& each) {
-        return std::ranges::count(each.cases, index) > 0;
+        return std::ranges::contains(each.cases, index);
     });
     return found != comparisons.end() ? &*found : nullptr;
 }
@@ -231,7 +231,7 @@ const Comparison* ExperimentOutcome::comparisonOf(std::size_t index) const
 bool isWithin(const MeasureBound& bound, double value)
 {
     const char found = value < bound.value ? '<' : value > bound.value ? '>' : '=';
-    return bound.relation.find(found) != std::string::npos;
+    return bound.relation.contains(found);
 }
 
 double measuredValueFor(const Samples& samples, const CaseOutcome& own, const Expectation& expected)

@@ -172,7 +172,7 @@ private:
             });
         };
         const bool variesLoad =
-            std::ranges::count(design.variations, "load.rate", &Variation::key) > 0;
+            std::ranges::contains(design.variations, "load.rate", &Variation::key);
         if ((measure.name == "throughput"
              || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
             && !anyCase(

@@ -178,7 +178,7 @@ private:
     {
         const auto& design = m_experiment.design;
         const auto setting = [&](const std::string& key) {
-            return std::ranges::count(design.variations, key, &Variation::key) > 0
+            return std::ranges::contains(design.variations, key, &Variation::key)
                 ? m_translate("as varied")
                 : valueText(sim::settingText(m_experiment.cluster->settings, key), m_translate);
         };
@@ -235,7 +235,7 @@ private:
     {
         constexpr std::array<std::ptrdiff_t, 3> statistics{1, 4, 6};
         for (auto column = std::ssize(rows.front()) - 1; column > 0; --column) {
-            if ((!keepsStatistics && std::ranges::count(statistics, column) > 0)
+            if ((!keepsStatistics && std::ranges::contains(statistics, column))
                 || std::all_of(rows.begin() + 1, rows.end(),
                                [&](const auto& row) { return row.begin()[column].empty(); })) {
                 for (auto& row : rows) {

@@ -37,7 +37,7 @@ std::vector<std::string> keyOwnersHitIn(const TimedRun& timed)
             return {};
         }
         for (const auto* who : scenario::parser::referencesIn(act)) {
-            isHit = isHit || std::ranges::count(owners, who->source.text) > 0;
+            isHit = isHit || std::ranges::contains(owners, who->source.text);
         }
     }
     return isHit ? owners : std::vector<std::string>();

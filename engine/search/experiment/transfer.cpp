@@ -206,7 +206,7 @@ private:
         if (auto* until = std::get_if<scenario::parser::Until>(&line.statement)) {
             until->within = std::chrono::ceil<std::chrono::seconds>(4 * took + 3s);
             const auto isNamed = [&](const node::Member& member) {
-                return until->query && until->query->text.find(member.name) != std::string::npos;
+                return until->query && until->query->text.contains(member.name);
             };
             // The design omits the original `let` lines, so a query that uses their names becomes a
             // fixed wait.

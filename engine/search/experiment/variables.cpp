@@ -182,7 +182,7 @@ void applyToLoads(const Variable& variable, const std::string& value, std::uint3
             assignSetting(load->settings, key, rate > 0 ? fmt::format("{:.10g}/s", rate) : value);
         }
     }
-    if (factor > 1 && std::ranges::count(design.variations, "clients", &Variation::key) == 0) {
+    if (factor > 1 && !std::ranges::contains(design.variations, "clients", &Variation::key)) {
         assignSetting(design.cluster.settings, "clients",
                       magnitudeText(ShapeKind::UInt, std::min(1000.0, clients * factor)));
     }
@@ -350,7 +350,7 @@ void applyValue(const Variable& variable, const std::string& value,
     for (const auto& key : std::span(keys).subspan(1)) {
         const auto* other = cluster.about.parameters.find(key);
         if (other != nullptr && requested && own > 0
-            && std::ranges::count(design.variations, key, &Variation::key) == 0) {
+            && !std::ranges::contains(design.variations, key, &Variation::key)) {
             assignSetting(
                 design.cluster.settings, key,
                 magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*requested)));
@@ -395,15 +395,14 @@ std::vector<std::string> proposedValues(const Variable& variable,
     Texts values;
     for (const auto& candidate : candidatesOf(variable, cluster)) {
         const auto value = canonicalValue(variable, candidate, cluster);
-        if (!value || std::ranges::count(values, *value) > 0) {
+        if (!value || std::ranges::contains(values, *value)) {
             continue;
         }
         if (clusterWith(variable, *value, cluster)) {
             values.push_back(*value);
         }
     }
-    if (!variable.baselineValue.empty()
-        && std::ranges::count(values, variable.baselineValue) == 0) {
+    if (!variable.baselineValue.empty() && !std::ranges::contains(values, variable.baselineValue)) {
         const auto size = [](const std::string& text) {
             const auto delay = faults::network::parseLatency(text);
             return delay ? delay->typical.count() : std::strtoll(text.c_str(), nullptr, 10);

@@ -134,7 +134,7 @@ private:
 
     void addRemark(std::string text)
     {
-        if (std::ranges::count(m_summary.remarks, text) == 0) {
+        if (!std::ranges::contains(m_summary.remarks, text)) {
             m_summary.remarks.push_back(std::move(text));
         }
     }
@@ -432,7 +432,7 @@ private:
         for (std::size_t i = 0; variations.size() == 2 && group.top.size() > 2 && i < 2; ++i) {
             std::vector<std::string> values;
             for (const auto index : group.top) {
-                if (std::ranges::count(values, valueName(index, i)) == 0) {
+                if (!std::ranges::contains(values, valueName(index, i))) {
                     values.push_back(valueName(index, i));
                 }
             }
@@ -545,7 +545,7 @@ private:
         }
         std::vector<std::string> better;
         for (const auto index : group.cases) {
-            if (m_cases[index].beatsBaseline && std::ranges::count(group.top, index) == 0) {
+            if (m_cases[index].beatsBaseline && !std::ranges::contains(group.top, index)) {
                 better.push_back(name(index));
             }
         }

@@ -35,10 +35,10 @@ void addFaults(const node::MistakeCard& mistake, SearchGoal& goal, BugRequiremen
 {
     for (const auto& card : budgetCards()) {
         const std::string name(card.name);
-        if (std::ranges::count(mistake.faults, name) == 0 || goal.budget.*card.amount > 0) {
+        if (!std::ranges::contains(mistake.faults, name) || goal.budget.*card.amount > 0) {
             continue;
         }
-        if (goal.strategy == Strategy::All || std::ranges::count(goal.explicitBudgets, name) > 0) {
+        if (goal.strategy == Strategy::All || std::ranges::contains(goal.explicitBudgets, name)) {
             needs.missingFaults.push_back(name);
         } else {
             goal.budget.*card.amount = neededAmount;

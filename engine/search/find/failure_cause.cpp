@@ -95,7 +95,7 @@ bool FailureCause::explains(const ScenarioDraft& scenarioDraft, const DraftAttem
 {
     const auto wasServed = [&](std::size_t index) {
         return index < scenarioDraft.lines.size()
-            && std::ranges::count(m_served, scenarioDraft.lines[index].position.line) > 0;
+            && std::ranges::contains(m_served, scenarioDraft.lines[index].position.line);
     };
     return mayExplain(scenarioDraft) && std::ranges::none_of(attempt.result.unserved, wasServed)
         && std::ranges::all_of(m_controls, [&](const ControlRun& control) {

@@ -104,7 +104,7 @@ ScenarioDraft::FaultLines ScenarioDraft::linesOf(LineRef start, EventId key)
         }
     }
     for (auto [each, last] = m_repairs.equal_range(key); each != last; ++each) {
-        if (each->second->ended.size() == 1 && std::ranges::count(own, each->second) == 0) {
+        if (each->second->ended.size() == 1 && !std::ranges::contains(own, each->second)) {
             own.push_back(each->second);
         }
     }

@@ -63,11 +63,11 @@ Result<faults::actions::Act> actOnOtherNode(const faults::actions::FaultOccurren
     oldNode = oldNode || fault.nodes.empty() ? oldNode : fault.nodes.front();
     const auto regionOf = [&](NodeId node) {
         const auto found = std::ranges::find_if(about.regions, [&](const trace::Region& each) {
-            return std::ranges::count(each.nodes, node) > 0;
+            return std::ranges::contains(each.nodes, node);
         });
         return found != about.regions.end() ? found->name : std::string();
     };
-    if (std::ranges::count(names, regionOf(oldNode)) > 0 && !regionOf(newNode).empty()) {
+    if (std::ranges::contains(names, regionOf(oldNode)) && !regionOf(newNode).empty()) {
         return withNamesSwapped(fault.act, {regionOf(oldNode)}, {regionOf(newNode)});
     }
     if (!oldNode

@@ -165,7 +165,7 @@ void ScenarioDraft::protectFromOtherRepairs(const FaultLines& lines, const Fault
     for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
         isBelow = isBelow || line == lines.start;
         if (line->key && line->begin >= m_changed && (isBelow || line->begin > shape.from)
-            && shape.overlaps(line->begin, line->begin) && std::ranges::count(own, line) == 0
+            && shape.overlaps(line->begin, line->begin) && !std::ranges::contains(own, line)
             && m_rules->reachOf(line->act(), shape.act) != RepairReach::None) {
             repairs.push_back(line);
         }
@@ -181,7 +181,7 @@ void ScenarioDraft::protectFromOtherRepairs(const FaultLines& lines, const Fault
             continue;
         }
         if (!line->ended.empty()) {
-            if (shape.to || line->event || std::ranges::count(line->ended, lines.start->key) == 0) {
+            if (shape.to || line->event || !std::ranges::contains(line->ended, lines.start->key)) {
                 narrowRepair(line, shape.act);
             }
         } else if (shape.to && m_faults->find(line->event) == nullptr) {

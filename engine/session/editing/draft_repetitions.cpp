@@ -124,7 +124,7 @@ ScenarioDraft::LaterLines ScenarioDraft::laterLinesOf(const faults::actions::Fau
         lastStart =
             std::max(lastStart, startOfOccurrence(start->begin, repetition, repetition.times - 1));
         for (const auto line : linesOf(start, key).all()) {
-            if (std::ranges::count(ownLines, line) == 0) {
+            if (!std::ranges::contains(ownLines, line)) {
                 later.lines.push_back(line);
             }
         }

@@ -153,7 +153,7 @@ std::optional<FaultFieldError> readFormRepetition(const FaultForm& form, FaultVa
 
 void addIfMissing(std::vector<std::string>& names, const std::string& name)
 {
-    if (std::ranges::count(names, name) == 0) {
+    if (!std::ranges::contains(names, name)) {
         names.push_back(name);
     }
 }
@@ -244,7 +244,7 @@ faults::actions::Act FaultFormModel::comparable(faults::actions::Act act) const
         auto& groups = partition->groups;
         const auto namesMembers = [&](const auto& group) {
             return std::ranges::all_of(group, [&](const auto& who) {
-                return std::ranges::count(m_members, toText(who), &Member::name) > 0;
+                return std::ranges::contains(m_members, toText(who), &Member::name);
             });
         };
         // The members that a partition does not name form a group implicitly. So of two groups that
@@ -350,7 +350,7 @@ std::vector<std::string> FaultFormModel::peerChoices(const FaultForm& form) cons
         return {};
     }
     const auto target = form.targets.empty() ? "" : form.targets.front();
-    auto names = std::ranges::count(m_regions, target) > 0 ? m_regions : namesFor(form.kind);
+    auto names = std::ranges::contains(m_regions, target) ? m_regions : namesFor(form.kind);
     if (form.kind == m_originalForm.kind && form.targets == m_originalForm.targets
         && !m_originalForm.peer.empty()) {
         addIfMissing(names, m_originalForm.peer);
@@ -395,8 +395,7 @@ FaultForm FaultFormModel::withKind(FaultForm form, std::size_t kind) const
         kind == m_originalForm.kind ? m_originalForm.strength : m_kinds.at(kind).defaultStrength;
     const auto choices = targetChoices(form);
     auto targets = form.targets;
-    std::erase_if(targets,
-                  [&](const auto& name) { return std::ranges::count(choices, name) == 0; });
+    std::erase_if(targets, [&](const auto& name) { return !std::ranges::contains(choices, name); });
     if (targets.empty() && !choices.empty()) {
         targets = {choices.front()};
     }
@@ -489,7 +488,7 @@ std::vector<NodeId> FaultFormModel::replacementNodes() const
     std::vector<NodeId> nodes;
     for (const auto& member : m_members) {
         const bool changesNothing = member.id == movable
-            || std::ranges::count(form.targets, member.name) > 0
+            || std::ranges::contains(form.targets, member.name)
             || (member.name == form.peer && !isDirected);
         if (movable && !isUnknownRequest && member.suitsKind[form.kind] && !changesNothing) {
             nodes.push_back(member.id);

@@ -21,10 +21,7 @@ struct CodeStatement
         return std::ranges::any_of(starts, [&](auto start) { return text.starts_with(start); });
     }
 
-    [[nodiscard]] bool mentions(std::string_view code) const
-    {
-        return text.find(code) != std::string::npos;
-    }
+    [[nodiscard]] bool mentions(std::string_view code) const { return text.contains(code); }
 
     [[nodiscard]] bool isCondition() const { return startsWithAny({"if ", "} else if "}); }
 

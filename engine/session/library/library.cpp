@@ -176,7 +176,7 @@ std::vector<LearningPath> learningPaths(const std::filesystem::path& folder)
     const auto add = [&paths](LearningPath requested, LibraryEntry lesson) {
         auto path = std::ranges::find(paths, requested.id, &LearningPath::id);
         path = path != paths.end() ? path : paths.insert(path, std::move(requested));
-        if (std::ranges::count(path->lessons, lesson.file, &LibraryEntry::file) == 0) {
+        if (!std::ranges::contains(path->lessons, lesson.file, &LibraryEntry::file)) {
             path->lessons.push_back(std::move(lesson));
         }
     };

@@ -175,7 +175,7 @@ bool isTwin(const std::filesystem::path& file)
 std::optional<scenario::parser::Scenario> realScenarioOf(const Recording& recording)
 {
     const auto& about = recording.trace->about();
-    if (std::ranges::count(scenario::parser::realSystems, about.card.id) == 0) {
+    if (!std::ranges::contains(scenario::parser::realSystems, about.card.id)) {
         return std::nullopt;
     }
     auto read = scenario::parser::parseScenario(about.scenario);

@@ -32,7 +32,7 @@ Result<std::unique_ptr<Session>> openSaved(std::string_view text, const std::str
 
 bool namesBranches(std::string_view text)
 {
-    return text.find("\n#: branch ") != std::string_view::npos;
+    return text.contains("\n#: branch ");
 }
 
 std::optional<scenario::parser::Scenario> smallScenarioIn(const std::string& path)
@@ -86,7 +86,7 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
     }
     in.close();
     if (path.ends_with(".lightcone") || realLessonAt(path)
-        || (!path.ends_with(".scenario") && head.find('\0') != std::string::npos)) {
+        || (!path.ends_with(".scenario") && head.contains('\0'))) {
         auto recording = openRecording(path, progress);
         if (!recording) {
             return recording.error();

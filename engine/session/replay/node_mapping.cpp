@@ -37,7 +37,7 @@ faults::actions::Act withLargestGroupUnnamed(faults::actions::Act act, const tra
         return act;
     }
     const auto isMember = [&](const faults::actions::NodeReference& who) {
-        return std::ranges::count(about.members, who.source.text, &node::Member::name) > 0;
+        return std::ranges::contains(about.members, who.source.text, &node::Member::name);
     };
     auto& groups = partition->groups;
     std::ptrdiff_t named = 0;

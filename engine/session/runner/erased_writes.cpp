@@ -81,7 +81,7 @@ bool wentWithADisk(const analysis::history::Operation& write, const sim::DiskBac
         bool isLeft = false;
         for (sim::Slot member = 0; member < swap.after.size() && !isLeft; ++member) {
             isLeft =
-                std::ranges::count(tooEarly, member) == 0 && finder.has(*swap.after[member], write);
+                !std::ranges::contains(tooEarly, member) && finder.has(*swap.after[member], write);
         }
         if (!isLeft && finder.has(*swap.lost, write)) {
             return true;

@@ -20,8 +20,8 @@ using scenario::parser::PlanPtr;
 PlanPtr withOldSetting(const PlanPtr& plan, std::string_view key, std::string_view value)
 {
     if (plan->protocol == nullptr
-        || std::ranges::count(plan->scenario.cluster.settings, key, &scenario::parser::Setting::key)
-            != 0) {
+        || std::ranges::contains(plan->scenario.cluster.settings, key,
+                                 &scenario::parser::Setting::key)) {
         return plan;
     }
     const auto old = preparePlan(plan->scenario, {{std::string(key), std::string(value)}},

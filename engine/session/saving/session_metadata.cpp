@@ -114,7 +114,7 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
             : fmt::format("#: note #{} {}\n", each.event.value, each.text);
     }
     for (const auto& [line, choice] : marks.answers) {
-        if (choice.find('\n') == std::string::npos) {
+        if (!choice.contains('\n')) {
             text += fmt::format("#: answer {} {}\n", line, choice);
         }
     }

@@ -77,7 +77,7 @@ Result<void> AllowedChoices::addTimers(const std::vector<std::string>& words,
     known.emplace_back("retry"); // a client's timeout
     auto& filter = m_timers.emplace_back();
     for (const auto& word : words) {
-        if (std::ranges::count(known, word) > 0) {
+        if (std::ranges::contains(known, word)) {
             filter.timers.push_back(word);
         } else if (about.names().find(word)) {
             filter.nodes.push_back(word);
@@ -93,7 +93,7 @@ Result<void> AllowedChoices::addCrashes(const std::vector<std::string>& words,
 {
     const auto known = namesOfAllMembers(about);
     for (const auto& word : words.empty() ? known : words) {
-        if (std::ranges::count(known, word) == 0) {
+        if (!std::ranges::contains(known, word)) {
             return unknownChoiceWord("a node's name", word, known);
         }
         m_crashableNodes.push_back(word);
@@ -109,7 +109,7 @@ Stepping AllowedChoices::stepping() const
 bool AllowedChoices::allowsTimer(const faults::actions::TimerAction& action) const
 {
     const auto matches = [](const std::vector<std::string>& names, const std::string& name) {
-        return names.empty() || std::ranges::count(names, name) > 0;
+        return names.empty() || std::ranges::contains(names, name);
     };
     return std::ranges::any_of(m_timers, [&](const TimerFilter& filter) {
         return matches(filter.nodes, action.node.source.text)
@@ -129,15 +129,15 @@ std::optional<std::string> AllowedChoices::listedLineOf(std::string_view line) c
         if (message->verb == Verb::DeliverMessage && !message->name) {
             message->verb = Verb::Pick;
         }
-        isAllowed = std::ranges::count(m_messageVerbs, message->verb) > 0;
+        isAllowed = std::ranges::contains(m_messageVerbs, message->verb);
     } else if (auto* timer = std::get_if<TimerAction>(&*act)) {
         timer->picked = true;
         isAllowed = finishesSync(line) || allowsTimer(*timer);
     } else if (const auto* life = std::get_if<NodeAction>(&*act)) {
         isAllowed = (life->verb == Verb::Crash || life->verb == Verb::Restart)
-            && std::ranges::count(m_crashableNodes, life->node.source.text) > 0;
+            && std::ranges::contains(m_crashableNodes, life->node.source.text);
     } else if (const auto* request = std::get_if<Request>(&*act)) {
-        isAllowed = std::ranges::count(m_requests, *request) > 0;
+        isAllowed = std::ranges::contains(m_requests, *request);
     }
     return isAllowed ? std::optional(toText(*act)) : std::nullopt;
 }

@@ -57,9 +57,8 @@ private:
         m_blocks.push_back({"count", isPast ? m_page.pageText("{}, in the past", {count}) : count});
         // Omit "Deliver everything" if one group's own link already delivers the same messages.
         if (!list.deliverLines.empty()
-            && std::ranges::count(list.groups, list.deliverLines,
-                                  &session::ChoiceGroup::deliverLines)
-                == 0) {
+            && !std::ranges::contains(list.groups, list.deliverLines,
+                                      &session::ChoiceGroup::deliverLines)) {
             m_blocks.push_back(
                 {"link", m_page.pageText("Deliver everything"), inputOf(StepCommand::DeliverAll)});
         }
@@ -111,7 +110,7 @@ private:
                 addDetails();
             }
         }
-        if (isRow && std::ranges::count(entries, m_state.selected()) > 0) {
+        if (isRow && std::ranges::contains(entries, m_state.selected())) {
             addDetails();
         }
         if (hidesEntries) {

@@ -296,7 +296,7 @@ UiBlocks tabsOf(const PageState& page)
     }
     const auto chosen = page.choices.tab;
     UiBlocks blocks{{"tab", page.pageText("Overview"), "tab",
-                     !chosen || std::ranges::count(tabs, *chosen) == 0}};
+                     !chosen || !std::ranges::contains(tabs, *chosen)}};
     for (const auto each : tabs) {
         const auto number = static_cast<std::size_t>(each);
         blocks.push_back(

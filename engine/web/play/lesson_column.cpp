@@ -104,8 +104,8 @@ void addMistakes(UiBlocks& blocks, const PageState& page)
     std::vector<std::size_t> suggested;
     for (std::size_t i = 0; i < known.size(); ++i) {
         const scenario::parser::Setting setting{"mistake", known[i].name};
-        if (page.lesson.text.find("mistake=" + known[i].name) != std::string::npos
-            && std::ranges::count(page.lesson.cluster.settings, setting) == 0) {
+        if (page.lesson.text.contains("mistake=" + known[i].name)
+            && !std::ranges::contains(page.lesson.cluster.settings, setting)) {
             suggested.push_back(i);
         }
     }

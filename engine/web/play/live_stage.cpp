@@ -155,13 +155,13 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
     const bool isNarrow = choices.width < 600;
     if (m_tabs.size() < 2 || (!isNarrow && choices.height >= 480)) {
         m_tabs.clear();
-    } else if (choices.tab && std::ranges::count(m_tabs, *choices.tab) > 0) {
+    } else if (choices.tab && std::ranges::contains(m_tabs, *choices.tab)) {
         requested = {*choices.tab};
     } else {
         // In manual stepping, the sequence diagram replaces the board.
         requested = {requested[0], isStepping ? requested.back() : requested[1]};
     }
-    const auto has = [&](Picture each) { return std::ranges::count(requested, each) > 0; };
+    const auto has = [&](Picture each) { return std::ranges::contains(requested, each); };
     const bool sharesHeight = has(Picture::Timeline) && requested.size() > 1;
     const double band = render::gaugeBandHeight(staged);
     const double needed = band + (sharesHeight || (isNarrow && requested.size() > 1) ? 420 : 300);

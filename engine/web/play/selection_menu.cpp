@@ -181,8 +181,8 @@ private:
         }
         const auto text = explainMessage(context(), message);
         m_blocks.push_back({"name", text.title});
-        if (std::ranges::count(m_state->flights, selected.event, &trace::InFlightMessage::message)
-            > 0) {
+        if (std::ranges::contains(m_state->flights, selected.event,
+                                  &trace::InFlightMessage::message)) {
             auto actions = actionsOf(faults::actions::MenuSection::Message,
                                      fmt::format("#{}", selected.event.value));
             // The first two actions, deliver and drop, get their own buttons.

@@ -52,7 +52,7 @@ SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last
     QStringList help;
     for (const auto& parameter : card.parameters) {
         const auto text = common::run::ProtocolTranslations::text(card.id, parameter.text);
-        if (std::ranges::count(m_offer.counts, parameter.name) == 0) {
+        if (!std::ranges::contains(m_offer.counts, parameter.name)) {
             others << q(parameter.name + "=" + describe::toText(parameter.byDefault)).remove(u' ');
             help << others.back() + QStringLiteral(": ") + text;
             continue;

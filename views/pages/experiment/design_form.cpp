@@ -142,9 +142,8 @@ void DesignForm::addRow(std::size_t which)
     for (bool hadWords = true; const auto& each : variables) {
         const auto& card = each.card;
         if (!each.isOffered
-            && std::ranges::count(m_design.variations, card.name,
-                                  &search::experiment::Variation::key)
-                == 0) {
+            && !std::ranges::contains(m_design.variations, card.name,
+                                      &search::experiment::Variation::key)) {
             continue;
         }
         if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
@@ -355,16 +354,15 @@ Result<search::experiment::ExperimentDesign> DesignForm::design() const
     made.measure.takesMean = m_design.measure.takesMean;
     std::erase_if(made.lines, [&](const search::experiment::RunLine& each) {
         return each.condition
-            && std::ranges::count(made.variations, each.condition->key,
-                                  &search::experiment::Variation::key)
-            == 0;
+            && !std::ranges::contains(made.variations, each.condition->key,
+                                      &search::experiment::Variation::key);
     });
     return made;
 }
 
 QString DesignForm::targetText(const std::string& target) const
 {
-    const bool isRole = std::ranges::count(m_context.engine.targetsOf(*m_cluster), target) > 0
+    const bool isRole = std::ranges::contains(m_context.engine.targetsOf(*m_cluster), target)
         && !m_cluster->about.names().find(target);
     return isRole ? tr("the %1").arg(q(m_context.language.protocol.displayName(target)))
                   : q(target);
@@ -431,9 +429,8 @@ void DesignForm::refresh()
     disableChoiceOf(*m_rows[1].setting, *m_rows[0].setting);
     m_query->setVisible(m_measure->currentData(takesQueryRole).toBool());
     const bool sweepsLoad = std::ranges::any_of(m_rows, [](const VariationRow& row) {
-        return std::ranges::count(search::experiment::loadKeys,
-                                  row.setting->currentData().toString().toStdString())
-            > 0;
+        return std::ranges::contains(search::experiment::loadKeys,
+                                     row.setting->currentData().toString().toStdString());
     });
     m_bound->setVisible(m_query->isHidden() && (sweepsLoad || !m_bound->text().isEmpty()));
     m_proposal->setChecked(m_design.takesProposal);

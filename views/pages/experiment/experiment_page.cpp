@@ -430,7 +430,7 @@ Result<void> ExperimentPage::write(const QString& path) const
         return common::theme::writePicture(
             path, context->size(), [context](QPainter& painter) { context->render(&painter); });
     }
-    if (!m_results || std::ranges::count(search::experiment::fileFormats, format) == 0) {
+    if (!m_results || !std::ranges::contains(search::experiment::fileFormats, format)) {
         return fail(
             tr("The file name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.")
                 .toStdString());

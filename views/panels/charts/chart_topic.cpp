@@ -297,7 +297,7 @@ std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state, const std
     // Explicit gauges of the protocol come before values derived from its log, and outer fields
     // before nested ones.
     take([](const Gauge& gauge) {
-        return gauge.facet == describe::Facet::Level && gauge.path.find('.') == std::string::npos;
+        return gauge.facet == describe::Facet::Level && !gauge.path.contains('.');
     });
     take([](const Gauge& gauge) { return gauge.kind == Gauge::Kind::Lag; });
     std::ranges::copy_if(all, std::back_inserter(topics), [](const ChartTopic& topic) {

@@ -179,9 +179,8 @@ void PlotView::collectLines(const Measurements& survey, const ChartData& figure,
     // If "done" is split into "succeeded" and failure lines, draw those lines instead of "done".
     const bool hasParts = m_topic.kind == ChartTopic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput
-        && std::ranges::count(figure.lines, std::string(analysis::metrics::succeededRequests),
-                              &analysis::metrics::PlotSeries::name)
-            > 0;
+        && std::ranges::contains(figure.lines, std::string(analysis::metrics::succeededRequests),
+                                 &analysis::metrics::PlotSeries::name);
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
         PlotLine stroke{ChartFormatter::lineName(m_topic, line.name, survey.protocol),

@@ -395,9 +395,8 @@ void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episode
     m_currentStatus->setVisible(!sentences.isEmpty());
     // Passed checks do not imply a healthy cluster, so hide the green summary during an alarm.
     const bool hasAlarm = episodeLog != nullptr
-        && std::ranges::count(episodeLog->status.symptoms, trace::Symptom::Level::Alarm,
-                              &trace::Symptom::level)
-            > 0;
+        && std::ranges::contains(episodeLog->status.symptoms, trace::Symptom::Level::Alarm,
+                                 &trace::Symptom::level);
     m_checks->setVisible(m_run.eventCount() > 0
                          && !(hasAlarm && m_checks->property("verdict").toString() == u"good"));
 }

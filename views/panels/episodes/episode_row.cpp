@@ -257,7 +257,7 @@ void EpisodeRow::showLinks()
         links << linkTo(QStringLiteral("r%1").arg(m_text.example.value),
                         tr("Show an affected request"), ColorRole::Calm);
     }
-    if (std::ranges::count(m_text.lines, Row::Visibility::Folded, &Row::visibility) > 0
+    if (std::ranges::contains(m_text.lines, Row::Visibility::Folded, &Row::visibility)
         || (m_table && m_table->isWorthShowing())) {
         links << linkTo(QStringLiteral("fold"), m_unfolded ? tr("Show fewer") : tr("Details"),
                         ColorRole::Calm);

@@ -269,7 +269,7 @@ QString LogFindingsView::topicsHtml() const
             + coloredHtml(ColorRole::Muted,
                           QChar::Nbsp
                               + EventFormatter::countText(m_digester.digest()->topics.at(topic)));
-        links << (std::ranges::count(m_chosen, topic) == 0
+        links << (!std::ranges::contains(m_chosen, topic)
                       ? entry
                       : QStringLiteral("<b style=\"background:%1\">✓&nbsp;%2</b>")
                             .arg(m_theme.colorOf(ColorRole::Selected).name(), entry));

@@ -104,7 +104,7 @@ void SteppingView::refresh()
                                           : tr("Another choice than before begins a new branch."));
     // Hide "Deliver all" if one group contains all messages, because that group has its own link.
     m_deliverAll->setVisible(
-        std::ranges::count(list.groups, list.deliverLines, &session::ChoiceGroup::deliverLines) == 0
+        !std::ranges::contains(list.groups, list.deliverLines, &session::ChoiceGroup::deliverLines)
         && !list.deliverLines.empty());
     if (const auto* selected = stepper.state().selectedEntry()) {
         setAccessibleDescription(q(selected->label + ", " + selected->route));

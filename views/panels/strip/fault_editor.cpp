@@ -161,7 +161,7 @@ std::vector<NodeId> FaultEditor::replacementNodes(const render::StripBar& bar) c
 
 FaultDraft FaultEditor::assignedTo(FaultDraft draft, NodeId node) const
 {
-    draft.newNode = std::ranges::count(m_replacementNodes, node) > 0 ? node : NodeId{};
+    draft.newNode = std::ranges::contains(m_replacementNodes, node) ? node : NodeId{};
     return draft;
 }
 

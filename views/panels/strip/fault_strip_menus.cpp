@@ -51,7 +51,7 @@ void FaultStrip::addFaultCommands(QMenu& menu, const StripBar& bar)
     }
     menu.addSeparator();
     for (const auto node : m_editor->replacementNodes(bar)) {
-        if (std::ranges::count(runStrip()->members, node) > 0) {
+        if (std::ranges::contains(runStrip()->members, node)) {
             offer(tr("Move to %1").arg(escapeMnemonics(q(m_run.trace()->about().nameOf(node)))),
                   false, node);
         }
@@ -94,9 +94,9 @@ StripBar FaultStrip::proposedBar(Instant at, Duration step, NodeId node,
     };
     const auto healthy = std::ranges::find_if(members, isHealthy);
     node = node ? node : m_run.cursor().node();
-    bar.node = std::ranges::count(members, node) > 0 ? node
-        : healthy != members.end()                   ? *healthy
-                                                     : members.front();
+    bar.node = std::ranges::contains(members, node) ? node
+        : healthy != members.end()                  ? *healthy
+                                                    : members.front();
     bar.act = nodeFaultOf(verb, m_run.trace()->about(), bar.node);
     const auto& scale = runStrip()->scale;
     bar.rect = {scale.x(bar.from), 0, scale.x(bar.to.value_or(m_run.now())) - scale.x(bar.from), 0};

@@ -473,7 +473,7 @@ Result<void> Timeline::addWatch(const std::string& condition)
         return query.error();
     }
     const auto rows = findChildren<WatchRow*>();
-    if (std::ranges::count(rows, query->text(), &WatchRow::text) == 0) {
+    if (!std::ranges::contains(rows, query->text(), &WatchRow::text)) {
         if (rows.size() == maximum) {
             delete rows.front();
         }

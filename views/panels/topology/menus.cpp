@@ -176,7 +176,7 @@ QMenu* Topology::nodeMenu(NodeId node)
         }
     }
     for (const auto& region : about.regions) {
-        if (std::ranges::count(region.nodes, node) > 0) {
+        if (std::ranges::contains(region.nodes, node)) {
             menu->addMenu(regionMenu(region, menu));
         }
     }

@@ -217,7 +217,7 @@ void TimelineCommands::askFoldedNodes()
     QStringList names;
     std::vector<NodeId> members;
     for (const auto& member : trace->about().members) {
-        if (std::ranges::count(m_canvas.renderedTimeline()->lanes, shown.laneOf(member.id)) > 0) {
+        if (std::ranges::contains(m_canvas.renderedTimeline()->lanes, shown.laneOf(member.id))) {
             names << q(trace->about().nameOf(member.id));
             members.push_back(member.id);
         }
@@ -247,8 +247,8 @@ void TimelineCommands::foldIdleTime(std::optional<Instant> around)
     }
     std::erase_if(folds, [&](const render::FoldedInterval& fold) {
         return !isWanted(fold)
-            && std::ranges::count(m_canvas.scale().folds, fold.from, &render::FoldedInterval::from)
-            == 0;
+            && !std::ranges::contains(m_canvas.scale().folds, fold.from,
+                                      &render::FoldedInterval::from);
     });
     m_canvas.foldTime(std::move(folds));
 }

@@ -81,7 +81,7 @@ QString ModuleWatch::whyUnavailable(const char* module)
     if (loaded) {
         return {};
     }
-    if (std::ranges::count(modules::unbuiltModules(), module) == 0) {
+    if (!std::ranges::contains(modules::unbuiltModules(), module)) {
         return common::run::errorText(loaded.error());
     }
     if (const auto failure = buildFailure(); !failure.isEmpty()) {

@@ -122,7 +122,7 @@ void FaultStripPane::addLaneCommands(QMenu& menu, QPointF at)
     const auto step = scale.steps ? Duration(std::chrono::milliseconds(1))
                                   : roundTickInterval(scale, panels::strip::keyStep);
     const auto node = nearestLane(at.y(), m_canvas.height());
-    if (std::ranges::count(m_strip->runStrip()->members, node) > 0) {
+    if (std::ranges::contains(m_strip->runStrip()->members, node)) {
         m_strip->addNewFaultCommand(
             menu, at.x() < scale.gutter ? m_run.cursor().instant() : scale.at(at.x()), step, node);
     }

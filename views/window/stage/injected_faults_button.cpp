@@ -100,9 +100,8 @@ bool InjectedFaultsButton::confirmLeave(common::run::RunView& run, QWidget& wind
     // Without a connection, the operator's permissions are unknown, so do not assume read-only
     // access.
     const bool onlyWatches = !mayEndFaults(run.snapshot())
-        && std::ranges::count(run.snapshot().nodes, session::LiveNode::State::Connected,
-                              &session::LiveNode::state)
-            > 0;
+        && std::ranges::contains(run.snapshot().nodes, session::LiveNode::State::Connected,
+                                 &session::LiveNode::state);
     if (watch == nullptr || watch->ownsNodes() || faults.empty() || onlyWatches) {
         return true;
     }

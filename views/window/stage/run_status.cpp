@@ -141,13 +141,11 @@ void RunStatus::showActivity()
     const bool playing = m_shared.playback.isPlaying();
     const bool isBehind = snapshot.following.lag > Duration::zero();
     const bool reachesNone = run.showsRealNodes()
-        && std::ranges::count(snapshot.nodes, session::LiveNode::State::Connected,
-                              &session::LiveNode::state)
-            == 0;
+        && !std::ranges::contains(snapshot.nodes, session::LiveNode::State::Connected,
+                                  &session::LiveNode::state);
     const bool missesOne = run.showsRealNodes()
-        && std::ranges::count(snapshot.nodes, session::LiveNode::State::Silent,
-                              &session::LiveNode::state)
-            > 0;
+        && std::ranges::contains(snapshot.nodes, session::LiveNode::State::Silent,
+                                 &session::LiveNode::state);
     const auto alarms =
         std::ranges::count(snapshot.symptoms, trace::Symptom::Level::Alarm, &trace::Symptom::level);
     // An Undo or a change of branch pauses the session, but does not end manual stepping.

@@ -53,7 +53,7 @@ bool meetsTerm(const trace::RunInfo& about, const std::string& term)
     const bool isZero =
         value->kind() == describe::ShapeKind::Duration && value->asDuration() == Duration::zero();
     const auto word = isZero ? "0" : describe::brief(*value, about.names());
-    return negated == (choices.find("|" + word + "|") == std::string::npos);
+    return negated == (!choices.contains("|" + word + "|"));
 }
 
 /// Returns whether the parameters meet a condition such as "strategy=chain|quorum and lease!=0 and

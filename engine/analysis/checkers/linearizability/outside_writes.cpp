@@ -33,7 +33,7 @@ std::uint16_t tagOfKey(std::string_view key)
 bool isInParameters(const describe::Value& parameters, std::string_view value)
 {
     if (parameters.exists() && parameters.kind() == describe::ShapeKind::Text) {
-        return !parameters.asText().empty() && parameters.asText().find(value) != std::string::npos;
+        return !parameters.asText().empty() && parameters.asText().contains(value);
     }
     return parameters.exists()
         && std::ranges::any_of(parameters.children(), [value](const describe::Value& each) {

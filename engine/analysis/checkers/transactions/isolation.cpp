@@ -129,7 +129,7 @@ Result<Isolation> isolationOf(std::string_view names)
         name.remove_prefix(std::min(name.find_first_not_of(' '), name.size()));
         name = name.substr(0, name.find_last_not_of(' ') + 1);
         const auto named = modelsWhere([&](const IsolationModel& each) {
-            return !name.empty() && std::ranges::count(each.names, name) > 0;
+            return !name.empty() && std::ranges::contains(each.names, name);
         });
         if (named == None) {
             return fail(fmt::format("expected {}, found '{}'",

@@ -213,7 +213,7 @@ std::vector<std::string> CheckedHistory::describeModels() const
         const auto names = nameOf(verdict.holding);
         sentences.push_back(fmt::format(
             "the strongest {}{}: {}",
-            names.find(',') == std::string::npos ? "model that holds" : "models that hold",
+            !names.contains(',') ? "model that holds" : "models that hold",
             workload == "txn-list-append" ? "" : ", as far as a register workload can show",
             names));
     }

@@ -326,7 +326,7 @@ Result<Value> Reader::readNamespaced(int depth)
     auto map = readSequence(Kind::Map, '}', depth);
     for (std::size_t i = 0; map && i < map->children.size(); i += 2) {
         auto& key = map->children[i];
-        if (key.kind == Kind::Keyword && key.text.find('/') == std::string::npos) {
+        if (key.kind == Kind::Keyword && !key.text.contains('/')) {
             key.text = space + "/" + key.text;
         }
     }

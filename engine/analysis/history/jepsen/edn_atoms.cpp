@@ -60,8 +60,8 @@ bool isSymbol(std::string_view text)
 {
     constexpr std::string_view signs = ".*+!-_?$%&=<>/:#'|";
     return std::ranges::all_of(text, [&](char c) {
-        return isDigit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
-            || signs.find(c) != std::string_view::npos || (static_cast<unsigned char>(c) & 0x80U);
+        return isDigit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || signs.contains(c)
+            || (static_cast<unsigned char>(c) & 0x80U);
     });
 }
 

@@ -59,7 +59,7 @@ JepsenLog::JepsenLog(describe::TextSource source)
 
 bool JepsenLog::mayBeginWith(std::string_view text)
 {
-    const bool binary = text.find('\0') != std::string_view::npos;
+    const bool binary = text.contains('\0');
     std::optional<char> first; // the first character outside comments, except '[' and '('
     while (!text.empty()) {
         const auto line = text.substr(0, text.find('\n'));
@@ -78,8 +78,8 @@ bool JepsenLog::mayBeginWith(std::string_view text)
 bool JepsenLog::hasLoggerLine(std::string_view text)
 {
     constexpr std::array<std::string_view, 5> levels{"DEBUG", "INFO", "WARN", "ERROR", "FATAL"};
-    return std::ranges::any_of(
-        levels, [&](std::string_view level) { return text.find(level) != std::string_view::npos; });
+    return std::ranges::any_of(levels,
+                               [&](std::string_view level) { return text.contains(level); });
 }
 
 Result<std::optional<std::string_view>> JepsenLog::nextLine()

@@ -144,7 +144,7 @@ private:
         if (result.kind == EpisodeKind::OfProtocol || result.kind == EpisodeKind::CatchUp) {
             std::erase_if(evidence, [&](EventId id) {
                 return m_trace[id].kind != EventKind::Note
-                    && std::ranges::count(result.nodes, m_trace[id].node) == 0;
+                    && !std::ranges::contains(result.nodes, m_trace[id].node);
             });
         }
         for (const auto id : evidence) {

@@ -35,9 +35,9 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
     showInOverview(faults, trace.about(), reported);
     for (const auto& [node, span, text] : reported.faults) {
         if (span.to > request.request.submittedAt
-            && std::ranges::count(diagram.lanes, node, &render::SequenceDiagram::Lane::node) > 0
-            && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::StateBar::node)
-                == 0) {
+            && std::ranges::contains(diagram.lanes, node, &render::SequenceDiagram::Lane::node)
+            && !std::ranges::contains(diagram.bars, node,
+                                      &render::SequenceDiagram::StateBar::node)) {
             diagram.bars.push_back({node, text, render::ColorRole::Bad, span.event,
                                     span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
         }

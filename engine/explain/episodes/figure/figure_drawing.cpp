@@ -169,7 +169,7 @@ std::vector<std::string> Figure::plainLines() const
 bool Figure::hasMessages() const
 {
     using Row = render::SequenceDiagram::Row;
-    return std::ranges::count(diagram.rows, Row::Kind::Message, &Row::kind) > 0;
+    return std::ranges::contains(diagram.rows, Row::Kind::Message, &Row::kind);
 }
 
 } // namespace lightcone::explain::episodes

@@ -246,7 +246,7 @@ EpisodeText EpisodeFormatter::formatWithCauses() const
 std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) const
 {
     const auto has = [&](EpisodeType type) {
-        return std::ranges::count(parent.consequences, type, &Episode::type) > 0;
+        return std::ranges::contains(parent.consequences, type, &Episode::type);
     };
     // The start episode lists no impact, because it is normal that no client is served before the
     // first leader is elected.

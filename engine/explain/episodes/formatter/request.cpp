@@ -62,7 +62,7 @@ public:
         for (const auto& group : m_explanation.segmentGroups) {
             auto faults = group.faults;
             std::erase_if(faults,
-                          [&](EventId each) { return std::ranges::count(linked, each) > 0; });
+                          [&](EventId each) { return std::ranges::contains(linked, each); });
             analysis::requests::addFaults(linked, faults);
             text.segmentGroups.push_back(
                 {trace::durationText(group.length()), textOf(group), linksTo(faults)});
@@ -231,8 +231,8 @@ private:
     {
         std::vector<RequestText::Link> links;
         for (const auto& [fault, episode] : m_explanation.faults) {
-            if (std::ranges::count(faults, fault) > 0
-                && std::ranges::count(links, episode.event, &RequestText::Link::event) == 0) {
+            if (std::ranges::contains(faults, fault)
+                && !std::ranges::contains(links, episode.event, &RequestText::Link::event)) {
                 auto text = dated(titleOf(episode), fault);
                 if (const auto past = m_explanation.pastFaults.find(fault);
                     past != m_explanation.pastFaults.end()) {

@@ -122,7 +122,7 @@ const char* patternOfUnwatchedClients(const ClusterStatus& present, const trace:
         return "No success was seen for {time}.";
     }
     const bool seesAll = present.down.empty() && present.silent.empty() && present.paused.empty()
-        && std::ranges::count(present.symptoms, Symptom::Level::Alarm, &Symptom::level) == 0;
+        && !std::ranges::contains(present.symptoms, Symptom::Level::Alarm, &Symptom::level);
     return present.service == Service::Idle              ? "No requests are being observed."
         : present.service == Service::NoneSeen           ? "No responses were seen for {time}."
         : present.service == Service::Served && !seesAll ? "Responses are being observed."

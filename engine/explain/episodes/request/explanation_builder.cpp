@@ -48,7 +48,7 @@ void addTries(SegmentGroup& group, Instant reportedUntil,
             continue;
         }
         const bool isWaiter = wait != nullptr && wait->kind == node::MarkKind::Waits
-            && event.node == wait->node && std::ranges::count(wait->peers, event.peer) > 0;
+            && event.node == wait->node && std::ranges::contains(wait->peers, event.peer);
         if (isWaiter && event.at < group.to && involved.isComplete) {
             group.sendCount = std::max(group.sendCount, ++asks[{event.peer, event.tag}]);
         }
@@ -160,8 +160,7 @@ void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
     for (const auto& each : weights) {
         const auto found = std::ranges::find_if(findings, [&](const Episode& episode) {
             return isFaultOrRecovery(episode) && !episode.is(EpisodeType::Earlier)
-                && (episode.id() == each.first
-                    || std::ranges::count(episode.parts, each.first) > 0);
+                && (episode.id() == each.first || std::ranges::contains(episode.parts, each.first));
         });
         story.faults.emplace_back(each.first,
                                   found != findings.end() ? *found : Episode{.event = each.first});

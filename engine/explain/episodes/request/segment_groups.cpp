@@ -83,7 +83,7 @@ void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
                         const analysis::requests::FaultConditions& conditions)
 {
     if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beliefs.empty()
-        && std::ranges::count(segment.cause->rootCauses, segment.node, &RootCause::node) == 0) {
+        && !std::ranges::contains(segment.cause->rootCauses, segment.node, &RootCause::node)) {
         // Faults of other nodes can fill this node's queue, but they do not slow down its work.
         segment.cause = nullptr;
     }

@@ -160,7 +160,7 @@ Result<std::vector<Figure>> OutlineFigures::figuresByName(const std::string& req
     for (const auto& entry : m_outline.entries) {
         const auto* incident = std::get_if<Incident>(&entry);
         const auto isPart = [&](std::size_t index) {
-            return std::ranges::count(incident->episodes, index) > 0;
+            return std::ranges::contains(incident->episodes, index);
         };
         const auto standsForIt = [&](std::size_t index) {
             return isPart(index)

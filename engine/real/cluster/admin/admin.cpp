@@ -160,7 +160,7 @@ void AdminClient::fetchConfigurations(std::map<std::string, AdminResponse>& byAd
     const auto answers = sendToAll(addresses, Inspect{1, Topic::Configuration}, m_plan.timeout);
     for (std::size_t i = 0; i < answers.size(); ++i) {
         const auto& answer = byAddress[addresses[i]] = answers[i];
-        if (answer.whyNot.empty() && std::ranges::count(m_plan.addresses, addresses[i]) > 0) {
+        if (answer.whyNot.empty() && std::ranges::contains(m_plan.addresses, addresses[i])) {
             // One host name for the whole cluster can resolve to a different member each time. So
             // forget the member that responded at this address before.
             std::erase_if(m_respondingAddresses,

@@ -216,7 +216,7 @@ Result<void> addMemberToUserFiles(const fs::path& root, const MemberAddress& mem
         if (!file || !text) {
             return file ? text.error() : file.error();
         }
-        if (std::ranges::count(file->members, member.name, &MemberAddress::name) != 0) {
+        if (std::ranges::contains(file->members, member.name, &MemberAddress::name)) {
             continue;
         }
         if (auto written = writeFile(path, *text + memberLines({member})); !written) {

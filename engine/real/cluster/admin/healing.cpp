@@ -45,7 +45,7 @@ Result<void> endFaults(AdminClient& admin, const ClusterHealth& health,
                        const std::vector<std::string>& lines)
 {
     const auto isMeant = [&](const FaultInForce& each) {
-        return std::ranges::count(lines, each.line) > 0;
+        return std::ranges::contains(lines, each.line);
     };
     auto all = faultsIn(health);
     const auto cuts = [](const FaultInForce& each) { return each.ending.starts_with("heal"); };
@@ -58,7 +58,7 @@ Result<void> endFaults(AdminClient& admin, const ClusterHealth& health,
     for (const auto& fault : all) {
         std::vector<std::string> addresses;
         for (const auto& member : health.members) {
-            if (std::ranges::count(member.status.faults, nameOfFault(fault), nameOfFault) > 0) {
+            if (std::ranges::contains(member.status.faults, nameOfFault(fault), nameOfFault)) {
                 addresses.push_back(admin.controlAddressOf(member.name));
             }
         }

@@ -54,7 +54,7 @@ bool isAhead(const NodeStatus& status, const NodeStatus& leader)
 
 bool isPaused(const MemberHealth& member)
 {
-    return std::ranges::count(member.status.conditions, pausedCondition, &Symptom::name) != 0;
+    return std::ranges::contains(member.status.conditions, pausedCondition, &Symptom::name);
 }
 
 /// Returns false for a leader that may have been deposed without knowing it. It is normal for other
@@ -179,7 +179,7 @@ std::vector<QuorumRequirement> needsOf(const ClusterHealth& health,
         if (among != nullptr && among->is_array() && count != nullptr && count->is_int64()
             && needs.size() < maxNeeds) {
             const auto isNamed = [&](const MemberHealth& member) {
-                return std::ranges::count(among->get_array(), boost::json::value(member.name)) > 0;
+                return std::ranges::contains(among->get_array(), boost::json::value(member.name));
             };
             add(isNamed, count->get_int64());
         }
@@ -191,8 +191,8 @@ std::vector<QuorumRequirement> needsOf(const ClusterHealth& health,
 bool areInTouch(const MemberHealth& one, const MemberHealth& other)
 {
     return one.whyDown.empty() && other.whyDown.empty() && !isPaused(one) && !isPaused(other)
-        && std::ranges::count(one.status.cutFrom, other.name) == 0
-        && std::ranges::count(other.status.cutFrom, one.name) == 0;
+        && !std::ranges::contains(one.status.cutFrom, other.name)
+        && !std::ranges::contains(other.status.cutFrom, one.name);
 }
 
 /// Raises an alarm if injected faults leave no quorum. The faults remain mere warnings as long as
@@ -275,12 +275,12 @@ std::vector<std::string> equalToFirst(const ClusterHealth& health,
                                       const std::vector<std::string>& replicas)
 {
     const auto names = [&](const std::string& member, const std::string& other) {
-        return std::ranges::count(health.member(member)->status.equalTo, other) != 0;
+        return std::ranges::contains(health.member(member)->status.equalTo, other);
     };
     std::vector<std::string> equal{replicas.front()};
     for (std::size_t i = 0; i < equal.size(); ++i) {
         for (const auto& other : replicas) {
-            if (std::ranges::count(equal, other) == 0 && names(other, equal[i])
+            if (!std::ranges::contains(equal, other) && names(other, equal[i])
                 && names(equal[i], other)) {
                 equal.push_back(other);
             }
@@ -301,7 +301,7 @@ void concludeComparison(ClusterHealth& health, const std::vector<std::string>& r
     std::vector<std::string> others;
     std::vector<std::int64_t> indexes;
     for (const auto& name : replicas) {
-        if (largest.size() > 1 && std::ranges::count(largest, name) != 0) {
+        if (largest.size() > 1 && std::ranges::contains(largest, name)) {
             equal.push_back(name);
             indexes.push_back(health.member(name)->status.equalAt);
         } else {
@@ -363,11 +363,11 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
         committedBefore = std::max(committedBefore, member.status.committedBefore);
         allReport = allReport && (!member.whyDown.empty() || member.status.upSeconds >= 0);
         member.removed = std::ranges::any_of(health.members, [&](const MemberHealth& other) {
-            return std::ranges::count(other.status.removed, member.name) != 0;
+            return std::ranges::contains(other.status.removed, member.name);
         });
         member.votes = !member.removed
             && (best.status.voters.empty()
-                || std::ranges::count(best.status.voters, member.name) != 0);
+                || std::ranges::contains(best.status.voters, member.name));
     }
     // Some clusters are healthy without a leader: leaderless strategies commit no log, and
     // single-value Paxos has only proposers.

@@ -11,7 +11,7 @@ SeedAddresses::SeedAddresses(const boost::asio::any_io_executor& executor,
     : m_timer(executor)
 {
     for (const auto& plan : given) {
-        if (std::ranges::count(members, plan.address.text(), &MemberAddress::peer) == 0) {
+        if (!std::ranges::contains(members, plan.address.text(), &MemberAddress::peer)) {
             m_seeds.push_back({plan});
         }
     }

@@ -139,7 +139,7 @@ public:
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
             m_rejoinCoordinator->setPeerDurable(peer, report.durable);
-            const bool isRemoved = std::ranges::count(m_stored.removed, peer) != 0;
+            const bool isRemoved = std::ranges::contains(m_stored.removed, peer);
             m_host->setPeerReport(peer, isRemoved ? PeerReport{} : report);
         };
         m_peerGatekeeper->onRoster = [this](const Roster& heard) { adoptRoster(heard); };
@@ -496,7 +496,7 @@ Result<void> Daemon::Impl::changeRoster(const Roster& roster)
     }
     // Check this before writing to the disk, because a member may have been removed for having a
     // full disk. Its peers refuse it from now on.
-    if (std::ranges::count(next->roster.removed, m_plan.self) != 0) {
+    if (std::ranges::contains(next->roster.removed, m_plan.self)) {
         exclude(Rejection::Removed, std::string(trace::removalReasonPrefix) + "this member");
     }
     if (next->roster != m_stored) {
@@ -574,7 +574,7 @@ NodeStatus Daemon::Impl::status() const
     status.leaderChanges = m_host->roles().leaderChanges();
     status.upSeconds = secondsSince(m_begun);
     for (const auto& member : m_membership.members) {
-        if (std::ranges::count(m_membership.roster.removed, member.id) != 0) {
+        if (std::ranges::contains(m_membership.roster.removed, member.id)) {
             status.removed.push_back(member.name);
         } else if (member.id != m_plan.self && !m_peers->isUp(member.id)) {
             status.unreached.push_back(member.name);

@@ -124,7 +124,7 @@ std::string DiskGuard::checkPeer(const std::string& name, const Hello& hello)
 std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& hello,
                                           const faults::disk_guard::Ancestry& theirs) const
 {
-    if (m_guard.knowledge().contains(hello.from) || std::ranges::count(peers(), hello.from) == 0) {
+    if (m_guard.knowledge().contains(hello.from) || !std::ranges::contains(peers(), hello.from)) {
         return {};
     }
     const auto& known = m_records->recordOf(hello.from).data;

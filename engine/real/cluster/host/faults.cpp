@@ -107,7 +107,7 @@ Result<void> LinkFaults::validateRule(faults::network::AddRule& add)
     }
     ++m_rulesAdded;
     add.name = add.name.empty() ? std::to_string(m_rulesAdded) : add.name;
-    if (std::ranges::count(rules, add.name, &faults::network::Network::ActiveRule::name) > 0) {
+    if (std::ranges::contains(rules, add.name, &faults::network::Network::ActiveRule::name)) {
         return fail("there is a rule '" + add.name + "' already");
     }
     return {};
@@ -122,9 +122,8 @@ Result<std::vector<std::uint32_t>> LinkFaults::apply(faults::network::NetworkFau
         valid = validateRule(*add);
     }
     if (const auto* remove = std::get_if<faults::network::RemoveRule>(&fault); remove != nullptr
-        && std::ranges::count(m_network.rules(), remove->rule,
-                              &faults::network::Network::ActiveRule::name)
-            == 0) {
+        && !std::ranges::contains(m_network.rules(), remove->rule,
+                                  &faults::network::Network::ActiveRule::name)) {
         valid = fail("there is no rule '" + remove->rule + "'");
     }
     if (!valid) {

@@ -199,7 +199,7 @@ void RejoinCoordinator::recordAbsentPeers()
     for (const auto& member : m_membership->members) {
         if ((last != 0 || choosesReplica()) && member.id != m_host->self()
             && !m_acceptingPeers.contains(member.id)
-            && std::ranges::count(without, member.id, &WithoutPeer::peer) == 0) {
+            && !std::ranges::contains(without, member.id, &WithoutPeer::peer)) {
             without.push_back({member.id, lastEpoch, last});
         }
     }
@@ -461,7 +461,7 @@ std::string RejoinCoordinator::whyWaiting() const
 void RejoinCoordinator::addPeerAlarms(NodeStatus& status) const
 {
     for (const auto& member : m_membership->members) {
-        if (std::ranges::count(m_membership->roster.removed, member.id) != 0) {
+        if (std::ranges::contains(m_membership->roster.removed, member.id)) {
             continue;
         }
         const auto add = [&](const char* verb, const std::string& rest) {

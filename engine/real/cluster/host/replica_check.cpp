@@ -231,8 +231,8 @@ std::string ReplicaCheck::whyOutvoted(const node::Node& node) const
             const auto voters = node::rescueOf(*m_protocol).positionOf(node, false).members;
             std::vector<std::string> agreeing;
             for (const auto& [other, peerReport] : m_peers) {
-                if (std::ranges::count(voters, other) != 0
-                    && std::ranges::count(peerReport.differing, digest) != 0) {
+                if (std::ranges::contains(voters, other)
+                    && std::ranges::contains(peerReport.differing, digest)) {
                     agreeing.push_back(peerReport.name);
                 }
             }
@@ -260,8 +260,8 @@ void ReplicaCheck::addTo(NodeStatus& status, const node::Node& node) const
     std::vector<std::string> differing;
     std::uint64_t index = 0;
     for (const auto& [id, peer] : m_peers) {
-        if (std::ranges::count(status.unreached, peer.name) != 0
-            || std::ranges::count(status.removed, peer.name) != 0) {
+        if (std::ranges::contains(status.unreached, peer.name)
+            || std::ranges::contains(status.removed, peer.name)) {
             continue;
         }
         if (!peer.differing.empty()) {

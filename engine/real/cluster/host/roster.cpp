@@ -58,8 +58,8 @@ Result<node::SetupPtr> withOneMoreSpare(const node::Protocol& protocol,
 
 bool supportsMembershipChanges(const node::Card& card)
 {
-    return std::ranges::count(card.requests, "addServer", &node::RequestCard::name) != 0
-        && std::ranges::count(card.requests, "removeServer", &node::RequestCard::name) != 0
+    return std::ranges::contains(card.requests, "addServer", &node::RequestCard::name)
+        && std::ranges::contains(card.requests, "removeServer", &node::RequestCard::name)
         && std::ranges::any_of(card.parameters, [](const auto& each) {
                return each.name == "spares" && each.byDefault.kind() == describe::ShapeKind::UInt;
            });
@@ -81,7 +81,7 @@ Result<Membership> mergeRoster(const node::Protocol& protocol, Membership all, c
             return fail(fmt::format("node {} is not a member", id.value));
         }
         member->takesRequests = false;
-        if (std::ranges::count(all.roster.removed, id) == 0) {
+        if (!std::ranges::contains(all.roster.removed, id)) {
             all.roster.removed.push_back(id);
         }
     }

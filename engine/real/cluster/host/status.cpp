@@ -87,7 +87,7 @@ std::string conditionMetrics(const NodeStatus& status)
 {
     auto all = status.conditions;
     for (const auto& peer : status.unreached) {
-        if (status.voters.empty() || std::ranges::count(status.voters, peer) != 0) {
+        if (status.voters.empty() || std::ranges::contains(status.voters, peer)) {
             all.push_back({trace::disconnectedSymptom, "", peer});
         }
     }

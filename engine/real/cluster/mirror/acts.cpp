@@ -97,7 +97,7 @@ EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter,
     }
     std::erase_if(m_acts, [&](const RecentAct& each) { return m_now - each.at > sameAct; });
     const auto known = std::ranges::find_if(m_acts, [&](const RecentAct& each) {
-        return each.line == line && std::ranges::count(each.reporters, reporter) == 0;
+        return each.line == line && !std::ranges::contains(each.reporters, reporter);
     });
     if (known != m_acts.end()) {
         known->reporters.push_back(reporter);

@@ -89,7 +89,7 @@ Result<void> ClusterMirror::applySettings(Member& member, const std::string& set
 
 bool ClusterMirror::isNewFault(const std::string& line) const
 {
-    return std::ranges::count(m_faults, line) == 0;
+    return !std::ranges::contains(m_faults, line);
 }
 
 } // namespace lightcone::real::cluster::mirror

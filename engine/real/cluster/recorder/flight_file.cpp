@@ -236,7 +236,7 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
 Result<LivePlan> planOfFlight(const FlightHead& head)
 {
     if (head.inputShape != inputShape()
-        && std::ranges::count(releasedInputShapes, head.inputShape) == 0) {
+        && !std::ranges::contains(releasedInputShapes, head.inputShape)) {
         return fail("the recording uses a different input format");
     }
     return livePlan(head.protocol, head.shapes, "as recorded", head.parameters);

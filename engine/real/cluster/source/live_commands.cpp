@@ -148,10 +148,10 @@ void LiveSource::learnRules(const std::vector<FaultInForce>& faults, bool areAll
 {
     std::erase_if(m_rules, [&](const AddedRule& rule) {
         return areAll && m_report.round > rule.round + 2
-            && std::ranges::count(faults, rule.id, &FaultInForce::rule) == 0;
+            && !std::ranges::contains(faults, rule.id, &FaultInForce::rule);
     });
     for (const auto& fault : faults) {
-        if (!fault.rule.empty() && std::ranges::count(m_rules, fault.rule, &AddedRule::id) == 0) {
+        if (!fault.rule.empty() && !std::ranges::contains(m_rules, fault.rule, &AddedRule::id)) {
             m_rules.push_back({{}, fault.rule, fault.line});
         }
     }

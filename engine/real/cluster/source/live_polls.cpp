@@ -268,7 +268,7 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
         const auto* to = health.member(m_plan->about.nameOf(link.to));
         const auto isWhole = [](const MemberHealth* end, const MemberHealth* other) {
             return end->status.inputs >= 0
-                && std::ranges::count(end->status.cutFrom, other->name) == 0;
+                && !std::ranges::contains(end->status.cutFrom, other->name);
         };
         if (newest.network().isCut(link.from, link.to) && from != nullptr && to != nullptr
             && isWhole(from, to) && isWhole(to, from)) {
@@ -299,7 +299,7 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
         // `cutFrom` lists the links that are cut in either direction.
         for (const auto& name : member.status.cutFrom) {
             const auto peer = trace::memberNamed(m_plan->about, name);
-            if (std::ranges::count(member.status.cutTo, name) == 0
+            if (!std::ranges::contains(member.status.cutTo, name)
                 || (cuts.contains({id, peer})
                     && wasCutBidirectionally(*m_record.mirrored().trace(), id, peer))) {
                 add(peer, id);

@@ -107,7 +107,7 @@ std::string alternativeNames(const std::vector<std::string>& hosts)
 {
     std::string names;
     for (const auto& host : hosts) {
-        const bool address = host.find(':') != std::string::npos
+        const bool address = host.contains(':')
             || std::all_of(host.begin(), host.end(),
                            [](char c) { return c == '.' || (c >= '0' && c <= '9'); });
         names += (names.empty() ? "" : ",") + std::string(address ? "IP:" : "DNS:") + host;

@@ -342,7 +342,7 @@ std::optional<Rejected> PeerGatekeeper::whyNoPeer(const Hello& hello,
                         "it claims to be " + member->name + ", but its certificate is for '"
                             + visitor.name + "'"};
     }
-    if (std::ranges::count(m_identity->removed, hello.from) != 0) {
+    if (std::ranges::contains(m_identity->removed, hello.from)) {
         return Rejected{Rejection::Removed, "an operator has removed " + member->name};
     }
     return std::nullopt;

@@ -57,7 +57,7 @@ Result<Address> parseAddress(std::string_view text)
 
 std::string Address::text() const
 {
-    const bool bracketed = host.find(':') != std::string::npos;
+    const bool bracketed = host.contains(':');
     return (bracketed ? "[" + host + "]" : host) + ":" + std::to_string(port);
 }
 

@@ -445,7 +445,7 @@ FormatMatch recogniseEtcd(const InputFile& input)
         return (sentence
                 && (sentence->subject.size() >= shortestId || sentence->boots
                     || containsText(line->text, " Msg")))
-            || (line && line->isFatal && std::ranges::count(packages, line->package) > 0);
+            || (line && line->isFatal && std::ranges::contains(packages, line->package));
     };
     LineIterator lines(input.head());
     std::string room;

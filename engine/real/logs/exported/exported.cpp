@@ -116,7 +116,7 @@ private:
         for (const auto member : event["payload"].isObject() ? event["payload"] : Json()) {
             const auto name = member.name();
             if (!member || name == "type" || name == trace::loggedField || member.raw() == "[]"
-                || std::ranges::count(fields, name, &Field::name) > 0
+                || std::ranges::contains(fields, name, &Field::name)
                 || fields.size() == limits::stateFields) {
                 continue;
             }

@@ -170,7 +170,7 @@ void cleanText(std::string& bytes)
     if (cleanLength(bytes) == bytes.size()) {
         return;
     }
-    const bool returnEndsLines = bytes.find('\n') == std::string::npos;
+    const bool returnEndsLines = !bytes.contains('\n');
     std::string text;
     text.reserve(bytes.size());
     for (std::string_view rest = bytes; !rest.empty();) {

@@ -126,7 +126,7 @@ std::string_view unquoteJson(std::string_view written, std::string& room)
     if (written.size() < 2 || written.front() != '"') {
         return written;
     }
-    if (written.find('\\') != std::string_view::npos) {
+    if (written.contains('\\')) {
         boost::system::error_code problem;
         const auto value = boost::json::parse(written, problem);
         if (!problem && value.is_string()) {

@@ -38,7 +38,7 @@ bool isComposeName(std::string_view name, std::size_t padding)
     constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
                                                      "warn",  "warning", "error"};
     if (ascii::isLower(name.front()) && std::ranges::none_of(name, ascii::isUpper)) {
-        return std::ranges::count(levels, name) == 0;
+        return !std::ranges::contains(levels, name);
     }
     return padding > 1 && ascii::isDigit(name.back()) && std::ranges::any_of(name, ascii::isAlpha)
         && !parseTimestamp(name);

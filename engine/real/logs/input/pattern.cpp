@@ -21,8 +21,7 @@ constexpr std::size_t maxKeptPatterns = 512;
 bool needsCharacters(std::string_view pattern)
 {
     return std::ranges::any_of(pattern, [](char letter) { return (letter & 0x80) != 0; })
-        || pattern.find("\\p{") != std::string_view::npos
-        || pattern.find("\\x{") != std::string_view::npos;
+        || pattern.contains("\\p{") || pattern.contains("\\x{");
 }
 
 std::vector<Pattern::Group> namedGroupsOf(const pcre2_code* code)

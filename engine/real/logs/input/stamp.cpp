@@ -27,7 +27,7 @@ public:
     /// Consumes and returns the next character if it is one of `letters`. Returns 0 otherwise.
     char takeOneOf(std::string_view letters)
     {
-        if (rest.empty() || letters.find(rest.front()) == std::string_view::npos) {
+        if (rest.empty() || !letters.contains(rest.front())) {
             return 0;
         }
         const char letter = rest.front();

@@ -18,7 +18,7 @@ bool areSpellingsOfOneName(std::string_view one, std::string_view other)
         std::swap(one, other);
     }
     return !other.empty() && one.starts_with(other)
-        && std::ranges::count(suffixes, one.substr(other.size())) > 0;
+        && std::ranges::contains(suffixes, one.substr(other.size()));
 }
 
 } // namespace

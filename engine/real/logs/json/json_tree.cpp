@@ -51,7 +51,7 @@ std::string_view Json::raw() const
 std::string Json::text() const
 {
     const auto written = raw();
-    if (kind() == Kind::Text && written.find('\\') != std::string_view::npos) {
+    if (kind() == Kind::Text && written.contains('\\')) {
         boost::system::error_code error;
         const auto value = boost::json::parse({written.data() - 1, written.size() + 2}, error);
         if (!error) {

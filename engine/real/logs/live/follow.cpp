@@ -266,7 +266,7 @@ Result<std::unique_ptr<session::Session>> followLines(std::unique_ptr<LineSource
         if (const auto reader = LineReader::compile(*mapping); !reader) {
             return reader.error();
         }
-    } else if (!format.empty() && std::ranges::count(formatNames(), format) == 0) {
+    } else if (!format.empty() && !std::ranges::contains(formatNames(), format)) {
         return importRuns({}, options.import).error();
     }
     const auto loop = std::make_shared<session::EventLoop>();

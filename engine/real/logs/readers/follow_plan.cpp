@@ -34,7 +34,7 @@ Result<void> addLogCommand(FollowPlan& plan, std::string_view line,
     if (node.empty() || command.empty()) {
         return fail("expected NODE=COMMAND, such as n1=ssh a journalctl -f");
     }
-    if (std::ranges::count(plan.commands, node, &LogCommand::node) > 0) {
+    if (std::ranges::contains(plan.commands, node, &LogCommand::node)) {
         return fail(fmt::format("expected one command for {}, found two", node));
     }
     if (plan.commands.size() == maxLogCommands) {

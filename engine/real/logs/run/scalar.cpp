@@ -89,8 +89,7 @@ Scalar scalarOfText(std::string_view text)
     if (const auto whole = wholeTextAs<std::int64_t>(text)) {
         return *whole >= 0 ? Scalar(static_cast<std::uint64_t>(*whole)) : Scalar(*whole);
     }
-    const auto real =
-        digits.find('.') != std::string_view::npos ? wholeTextAs<double>(text) : std::nullopt;
+    const auto real = digits.contains('.') ? wholeTextAs<double>(text) : std::nullopt;
     return real ? Scalar(*real) : Scalar(text);
 }
 

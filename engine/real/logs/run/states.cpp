@@ -19,7 +19,7 @@ describe::Tone toneOfRole(std::string_view role)
 {
     using describe::Tone;
     const auto among = [&](std::initializer_list<std::string_view> all) {
-        return std::ranges::count(all, role) > 0;
+        return std::ranges::contains(all, role);
     };
     return among({"leader", "primary", "master", "coordinator"}) ? Tone::Strong
         : among({"candidate", "preCandidate"})                   ? Tone::Busy
@@ -41,7 +41,7 @@ describe::ShapePtr roleShapeOf(const RunDraft& runDraft, std::uint32_t field)
     // For Raft, include all of Raft's roles, because a query may name a role that never occurs in
     // this run.
     const auto isRafts = [&](std::size_t i) {
-        return std::ranges::count(raftRoleNames, names[i]) > 0;
+        return std::ranges::contains(raftRoleNames, names[i]);
     };
     describe::Shape shape{ShapeKind::Enum, "Role"};
     const bool raft = names.size() == 1 || isRafts(1);

@@ -460,7 +460,7 @@ private:
         if (!recent.empty() && recent.back().node == node) {
             confirm(line);
         }
-        if (!node || std::ranges::count(recent, node, &Leadership::node) > 0
+        if (!node || std::ranges::contains(recent, node, &Leadership::node)
             || (!recent.empty() && line.at - recent.back().begin.at < sameMoment)) {
             return;
         }

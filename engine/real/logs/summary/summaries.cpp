@@ -211,8 +211,8 @@ private:
         }
         std::string day;
         for (std::size_t i = 0; i < lines.size(); ++i) {
-            if (std::ranges::count(std::span(lines).first(i), lines[i].event, &CitedLine::event)
-                == 0) {
+            if (!std::ranges::contains(std::span(lines).first(i), lines[i].event,
+                                       &CitedLine::event)) {
                 const auto time = m_builder.timeOf(lines[i].event, true);
                 const auto own = time.empty() ? day : time.substr(0, time.find(' '));
                 episode.quotes.push_back(quoteOf(lines[i], std::exchange(day, own) != own));

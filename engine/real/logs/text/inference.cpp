@@ -173,7 +173,7 @@ private:
 
     [[nodiscard]] bool hasKey(std::string_view meaning) const
     {
-        return std::ranges::count(m_mapping.fields, meaning, &MeaningAssignment::meaning) > 0;
+        return std::ranges::contains(m_mapping.fields, meaning, &MeaningAssignment::meaning);
     }
 
     void readAgain() { m_lines = m_sample.parse(m_mapping, m_selection); }
@@ -456,7 +456,7 @@ private:
             phrases.push_back(replicaPhrase());
         }
         for (auto& phrase : phrases) {
-            if (std::ranges::count(m_mapping.rules, phrase) == 0
+            if (!std::ranges::contains(m_mapping.rules, phrase)
                 && count(phrase.pattern, true) > 0) {
                 add(std::move(phrase));
                 readAgain();
@@ -494,7 +494,7 @@ private:
             }
         }
         const auto isKey = [&](std::string_view sign) {
-            return column.pattern.find("(?i:term)" + Pattern::escape(sign)) != std::string::npos;
+            return column.pattern.contains("(?i:term)" + Pattern::escape(sign));
         };
         return column.share >= 0.05 && pairs > 1 && falls * 30 <= pairs
             && (rises * 10 <= pairs * 7 || isKey("=") || isKey("\""));
@@ -539,8 +539,8 @@ private:
         }
         // In the line in which a node becomes leader, accept a term at any position.
         for (const auto& phrase : m_phrases) {
-            const bool isOfRole = phrase.pattern.find("(?<role>") != std::string::npos
-                || std::ranges::count(phrase.sets, MeaningAssignment{"role", "leader"}) > 0;
+            const bool isOfRole = phrase.pattern.contains("(?<role>")
+                || std::ranges::contains(phrase.sets, MeaningAssignment{"role", "leader"});
             // The phrase's lookbehind assertions are slow, so try them only at word boundaries.
             const auto* start = phrase.pattern.starts_with("(?<![a-z,]") ? R"(\b)" : "";
             const auto column = columnOf(
@@ -665,9 +665,8 @@ private:
 
 void inferColumns(Mapping& mapping, std::span<const InputFile> inputs)
 {
-    const bool hasClocks = std::ranges::any_of(mapping.lines, [](const std::string& form) {
-        return form.find("(?<clock>") != std::string::npos;
-    });
+    const bool hasClocks = std::ranges::any_of(
+        mapping.lines, [](const std::string& form) { return form.contains("(?<clock>"); });
     if (hasClocks || !mapping.epoch.empty()) {
         return;
     }

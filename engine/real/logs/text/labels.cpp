@@ -34,7 +34,7 @@ NumberLabel::Kind meaningOfLabel(std::string word)
         return std::ranges::any_of(parts, [&](auto part) { return word.find(part) != word.npos; });
     };
     const auto is = [&](std::initializer_list<std::string_view> words) {
-        return std::ranges::count(words, word) > 0;
+        return std::ranges::contains(words, word);
     };
     if (has({"last",  "prev",       "log",    "arg",    "req",      "repl", "entr", "snap",
              "index", "idx",        "commit", "next",   "match",    "len",  "time", "vote",

@@ -96,7 +96,7 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
     const auto note = [](std::vector<LeaderSighting>& claims,
                          const LeaderSighting& leaderSighting) {
         if (claims.size() < 2
-            && std::ranges::count(claims, leaderSighting.node, &LeaderSighting::node) == 0) {
+            && !std::ranges::contains(claims, leaderSighting.node, &LeaderSighting::node)) {
             claims.push_back(leaderSighting);
         }
     };

@@ -103,7 +103,7 @@ NodeId LineEventWriter::peerOf(std::string_view written)
 {
     constexpr std::array<std::string_view, 7> nobody{"-1",    "none",   "null", "nil",
                                                      "<nil>", "nobody", "-"};
-    return std::ranges::count(nobody, inLowerCase(written)) > 0 ? NodeId() : nodeOf(written);
+    return std::ranges::contains(nobody, inLowerCase(written)) ? NodeId() : nodeOf(written);
 }
 
 bool LineEventWriter::readClock(std::string_view written)
@@ -347,8 +347,7 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
     facts.peer = line.clue != ElectionClue::None ? peerOf(line[MeaningSlot::Peer]) : NodeId();
     facts.isGuess = line.isGuessed(MeaningSlot::Node) || line.isGuessed(MeaningSlot::Role);
     facts.termIsGuess = line.isGuessed(MeaningSlot::Term);
-    facts.termIsKey =
-        std::ranges::count(m_mapping->fields, "term", &MeaningAssignment::meaning) > 0;
+    facts.termIsKey = std::ranges::contains(m_mapping->fields, "term", &MeaningAssignment::meaning);
     // In a test's output, the nodes of an earlier test may still write.
     facts.termIsPrefix =
         facts.termIsGuess && facts.role && m_mapping->end.empty() && hasTermPrefix(line);

@@ -144,7 +144,7 @@ private:
             return fail("expected a line 'match PATTERN' before 'cause'");
         }
         m_mapping.rules.back().cause = m_value;
-        return std::ranges::count(names, m_value) > 0
+        return std::ranges::contains(names, m_value)
             ? Result<void>()
             : expected(fmt::format("one of {}", fmt::join(names, ", ")));
     }

@@ -290,8 +290,7 @@ Mapping fittedTo(Mapping mapping, std::span<const InputFile> inputs)
         }
     }
     const auto hasTests = [](const InputFile& input) {
-        return input.head().find("Test") != std::string_view::npos
-            && input.head().find(" ...\n") != std::string_view::npos;
+        return input.head().contains("Test") && input.head().contains(" ...\n");
     };
     if (mapping.name != goLogName || std::ranges::any_of(inputs, hasTests)) {
         return mapping;
@@ -436,7 +435,7 @@ void fitToGoTests(Mapping& mapping, const InputFile& input)
     if (hasLineLike(input, R"(^0\d{5,6} )")) {
         mapping.unit = unitByTester(input, studentsUnit);
     }
-    if (!mapping.rules.empty() || mapping.lines.front().find("(?<node>") != std::string::npos) {
+    if (!mapping.rules.empty() || mapping.lines.front().contains("(?<node>")) {
         std::ranges::move(raftPhrases(), std::back_inserter(mapping.rules));
         mapping.nodePrefix = mapping.nodePrefix.empty() ? "S" : mapping.nodePrefix;
     }

@@ -241,8 +241,7 @@ private:
             if (fitting > 0 && fitting * 10 >= m_lines.size() * 7) {
                 // A column after the timestamp can be optional, so that lines without it still
                 // match.
-                const bool optional =
-                    fitting < m_lines.size() && m_form.find("(?<time>") != std::string::npos;
+                const bool optional = fitting < m_lines.size() && m_form.contains("(?<time>");
                 return {optional ? "(?:" + each + ")?" : each, std::move(values)};
             }
         }
@@ -265,7 +264,7 @@ private:
 
     bool addColumn()
     {
-        const bool hasTopic = m_form.find("(?<topic>") != std::string::npos;
+        const bool hasTopic = m_form.contains("(?<topic>");
         const auto topic =
             find("topic", "[A-Z]{3,}\\d?|(?i:trace|debug|info|warn|warning|error|fatal)");
         if (!hasTopic && !topic.first.empty() && topic.second.size() <= 40) {
@@ -377,12 +376,12 @@ Mapping presetOrGuess(std::span<const InputFile> inputs)
         guesser = LineFormatGuesser(lines, false);
         mapping.lines = {guesser.form()};
     }
-    if (oneOrigin && mapping.lines.front().find("(?<node>") == std::string::npos
+    if (oneOrigin && !mapping.lines.front().contains("(?<node>")
         && share(nodeNameRule().pattern) >= 0.3) {
         mapping.rules = {nodeNameRule()};
     }
     mapping.nodePrefix = prefixOfNodes(guesser.nodes.empty() ? nodes : guesser.nodes);
-    mapping.oneClock = oneOrigin && mapping.lines.front().find("(?<time>") == std::string::npos;
+    mapping.oneClock = oneOrigin && !mapping.lines.front().contains("(?<time>");
     if (hasTests) {
         fitToGoTests(mapping, inputs.front());
     }

@@ -41,7 +41,7 @@ std::string_view subjectAtEnd(std::string_view text)
                                                     "member", "n",      "s"};
     const bool isObject =
         rest.ends_with("from ") || rest.ends_with(" to ") || rest.ends_with(" by ");
-    return !isObject && std::ranges::count(nouns, noun) > 0 ? number : std::string_view();
+    return !isObject && std::ranges::contains(nouns, noun) ? number : std::string_view();
 }
 
 /// Returns the number of the node that the text describes as a winner, or if `wins` is false, as a

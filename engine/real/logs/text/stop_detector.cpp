@@ -27,8 +27,7 @@ bool hasFatalLevel(const ParsedLine& line, std::string_view text, bool hasPostgr
             : "";
     }
     // In PostgreSQL, FATAL ends only one session. Its lines have two spaces after the level.
-    const bool endsSession =
-        hasPostgresLevels || line.searched.find("FATAL:  ") != std::string_view::npos;
+    const bool endsSession = hasPostgresLevels || line.searched.contains("FATAL:  ");
     return name == "panic" || (name == "fatal" && !endsSession)
         || (name == "f" && !line.has(MeaningSlot::Role));
 }
@@ -92,8 +91,7 @@ void StopDetector::addPhrases(const ParsedLine& line, EventRef event, NodeLog& l
             .value();
     const auto text = line.has(MeaningSlot::Text) ? line[MeaningSlot::Text] : line.searched;
     const bool hasCue = cue.search(line.searched) || line[MeaningSlot::Topic] == "F";
-    log.hasPostgresLevels =
-        log.hasPostgresLevels || (hasCue && line.searched.find(" LOG: ") != std::string_view::npos);
+    log.hasPostgresLevels = log.hasPostgresLevels || (hasCue && line.searched.contains(" LOG: "));
     if (isFatalLine(text)
         || (hasCue && (hasFatalLevel(line, text, log.hasPostgresLevels) || mentionsAbort(text)))) {
         log.fatalLine = log.fatalLine ? log.fatalLine : event;

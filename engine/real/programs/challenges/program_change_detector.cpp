@@ -18,7 +18,7 @@ bool isSourceFile(const std::filesystem::path& file)
     constexpr std::array endings{".py",  ".js", ".mjs", ".cjs",  ".ts", ".rb",  ".go", ".rs",
                                  ".clj", ".ex", ".exs", ".java", ".kt", ".lua", ".pl", ".php",
                                  ".sh",  ".hs", ".ml",  ".zig",  ".cs", ".erl"};
-    return std::ranges::count(endings, file.extension().string()) > 0
+    return std::ranges::contains(endings, file.extension().string())
         && !file.filename().string().starts_with('.');
 }
 

@@ -135,7 +135,7 @@ RecordedResult recordedResultOf(const trace::Trace& trace, EventId last)
     RecordedResult result;
     for (const auto& challenge : challenges()) {
         for (const bool other : {false, true}) {
-            if (std::ranges::count(notes, noteOfChallenge(challenge, other)) > 0) {
+            if (std::ranges::contains(notes, noteOfChallenge(challenge, other))) {
                 result = {&challenge, other};
             }
         }
@@ -144,8 +144,8 @@ RecordedResult recordedResultOf(const trace::Trace& trace, EventId last)
         const auto note = std::ranges::find_if(
             notes, [&](const std::string& each) { return each.starts_with(figure.head); });
         const bool isTarget = result.challenge != nullptr
-            && std::ranges::count(result.challenge->targets, figure.target, &ChallengeTarget::kind)
-                > 0;
+            && std::ranges::contains(result.challenge->targets, figure.target,
+                                     &ChallengeTarget::kind);
         if (note != notes.end() && !isTarget) {
             result.figures.push_back(*note);
         }

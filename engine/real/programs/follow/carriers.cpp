@@ -254,7 +254,7 @@ std::map<NodeId, std::vector<NodeId>> neighboursInTopology(const trace::RunInfo&
         const auto names = list != nullptr ? describe::toJson(*list) : boost::json::value();
         for (const auto& other : about.members) {
             if (names.is_array()
-                && std::ranges::count(names.get_array(), boost::json::value(other.name)) > 0) {
+                && std::ranges::contains(names.get_array(), boost::json::value(other.name))) {
                 neighbours[member.id].push_back(other.id);
             }
         }
@@ -273,7 +273,7 @@ std::optional<std::int64_t> wholeNumberIn(const describe::Value& body, std::stri
 SetContents::SetContents(const trace::Trace& trace, EventId last)
 {
     for (const auto& member : trace.about().members) {
-        if (std::ranges::count(MaelstromServices::names, member.name) == 0) {
+        if (!std::ranges::contains(MaelstromServices::names, member.name)) {
             programs.push_back(member.id);
         }
     }

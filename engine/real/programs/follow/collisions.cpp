@@ -19,7 +19,7 @@ public:
         : m_trace(&trace)
     {
         for (const auto& member : trace.about().members) {
-            if (std::ranges::count(MaelstromServices::names, member.name) > 0) {
+            if (std::ranges::contains(MaelstromServices::names, member.name)) {
                 m_services.insert(member.id);
             }
         }
@@ -84,7 +84,7 @@ private:
                          const std::vector<std::int64_t>& deltas)
     {
         std::int64_t delta = 0;
-        return !__builtin_sub_overflow(to, from, &delta) && std::ranges::count(deltas, delta) > 0;
+        return !__builtin_sub_overflow(to, from, &delta) && std::ranges::contains(deltas, delta);
     }
 
     static Key keyOf(NodeId service, const describe::Value& body)

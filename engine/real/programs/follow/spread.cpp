@@ -406,7 +406,7 @@ private:
             // read.
             const bool matters = place.blame != LossCause::None
                 && (has(node) == false
-                    || (std::ranges::count(m_holdings->programs, node) == 0 && isLost()));
+                    || (!std::ranges::contains(m_holdings->programs, node) && isLost()));
             if (matters && (cause == nullptr || rank(place) < rank(*cause))) {
                 cause = &place;
                 tree.cause = tree.steps.size();

@@ -50,7 +50,7 @@ void appendScalars(const boost::json::value& value, std::string& words)
         const std::string_view plain(text->data(), text->size());
         boost::system::error_code error;
         const auto parsed = boost::json::parse(plain, error);
-        if (!error && (!parsed.is_number() || plain.find(' ') == std::string_view::npos)) {
+        if (!error && (!parsed.is_number() || !plain.contains(' '))) {
             appendScalars(parsed, words);
         } else {
             words += plain.find(' ') == std::string_view::npos ? fmt::format(" {}", plain)

@@ -150,10 +150,9 @@ private:
         auto kept = runReplayable(std::make_shared<const ProgramSettings>(*settings),
                                   m_progress->cancelled);
         const auto& finished = kept->result;
-        const bool whole =
-            std::ranges::count(finished.lines, scenario::interpreter::LineReport::Status::Failed,
-                               &scenario::interpreter::LineReport::status)
-            == 0;
+        const bool whole = !std::ranges::contains(finished.lines,
+                                                  scenario::interpreter::LineReport::Status::Failed,
+                                                  &scenario::interpreter::LineReport::status);
         auto symptom = whole ? failureIn(*settings, *finished.trace, &m_first) : std::nullopt;
         return symptom ? std::optional(FailedRun{std::move(*symptom), std::move(kept)})
                        : std::nullopt;

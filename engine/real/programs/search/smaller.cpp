@@ -214,7 +214,7 @@ std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const FailureS
 {
     std::vector<NodeId> order;
     const auto add = [&](NodeId node) {
-        if (node && node.value <= whole.nodes && std::ranges::count(order, node) == 0) {
+        if (node && node.value <= whole.nodes && !std::ranges::contains(order, node)) {
             order.push_back(node);
         }
     };
@@ -282,7 +282,7 @@ std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole,
     }
     // Replace random loss with a rule that drops the decisive message in every run.
     if (failure.loss
-        && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::text) == 0) {
+        && !std::ranges::contains(whole.lines, *failure.loss, &RunSchedule::Line::text)) {
         auto& certain = schedules.emplace_back(whole);
         certain.network.loss = 0;
         certain.lines.insert(certain.lines.begin(), {{}, *failure.loss});

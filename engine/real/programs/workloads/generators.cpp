@@ -239,7 +239,7 @@ std::unique_ptr<RequestGenerator> rwRegisterGenerator(const WorkloadSettings& te
 Result<json::object> readTransaction(std::string_view sample, const std::vector<std::string>& words)
 {
     const auto wrong = fail(fmt::format("expected a request such as: {}", sample));
-    const std::string_view write = sample.find("append") != std::string_view::npos ? "append" : "w";
+    const std::string_view write = sample.contains("append") ? "append" : "w";
     json::array steps;
     for (std::size_t i = 1; i < words.size();) {
         const auto& verb = words[i++];

@@ -72,7 +72,7 @@ HostAddresses systemResolver(const std::string& host)
     HostAddresses found;
     for (const auto& each :
          boost::asio::ip::tcp::resolver(context).resolve(host, "0", found.error)) {
-        if (std::ranges::count(found.addresses, each.endpoint().address()) == 0) {
+        if (!std::ranges::contains(found.addresses, each.endpoint().address())) {
             found.addresses.push_back(each.endpoint().address());
         }
     }

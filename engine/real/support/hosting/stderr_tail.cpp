@@ -21,7 +21,7 @@ bool beginsCrash(std::string_view line)
     constexpr std::array beginnings{"panic: ", "fatal error: ", "Exception in thread ",
                                     "Unhandled exception", "terminate called "};
     return std::ranges::any_of(beginnings, [&](const char* each) { return line.starts_with(each); })
-        || (line.starts_with("thread '") && line.find(" panicked at ") != std::string_view::npos);
+        || (line.starts_with("thread '") && line.contains(" panicked at "));
 }
 
 /// Returns true if the line names an exception, such as "TypeError: …" in JavaScript and Python, or

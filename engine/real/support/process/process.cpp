@@ -370,7 +370,7 @@ void Process::pause() const
     }
     for (const auto member : stopProcessTree(m_id)) {
         const auto session = m_watchdog != nullptr ? ::getsid(member) : 0;
-        if (session > 0 && session != m_id && std::ranges::count(m_paused, session) == 0) {
+        if (session > 0 && session != m_id && !std::ranges::contains(m_paused, session)) {
             m_paused.push_back(session);
             m_watchdog->watch(session);
         }

@@ -30,7 +30,7 @@ public:
         m_ids[m_count++] = id;
         return true;
     }
-    [[nodiscard]] bool has(int id) const { return std::ranges::count(all(), id) != 0; }
+    [[nodiscard]] bool has(int id) const { return std::ranges::contains(all(), id); }
     [[nodiscard]] std::span<const int> all() const { return {m_ids.data(), m_count}; }
 
 private:

@@ -64,7 +64,7 @@ Result<Program> findProgram(const std::vector<std::string>& words,
     Program program;
     program.folder = folder;
     program.arguments.assign(words.begin() + 1, words.end());
-    if (name.find('/') == std::string::npos) {
+    if (!name.contains('/')) {
         program.file = findInPath(name, folder);
         if (!program.file.empty()) {
             return program;

@@ -32,7 +32,7 @@ std::string firstLineOfScript(const std::filesystem::path& file)
 std::optional<std::string> diagnoseScript(const std::filesystem::path& file)
 {
     const auto line = firstLineOfScript(file);
-    if (line.find('\0') != std::string::npos) {
+    if (line.contains('\0')) {
         return std::nullopt; // a binary, perhaps for another machine
     }
     if (line.starts_with("\xef\xbb\xbf#!")) {

@@ -89,7 +89,7 @@ bool isCertainRefusal(std::string_view complaint)
     constexpr std::array<std::string_view, 4> certain{
         "etcdserver: key is not provided", "etcdserver: request is too large",
         "etcdserver: too many requests", "raft proposal dropped"};
-    return std::ranges::count(certain, complaint) > 0;
+    return std::ranges::contains(certain, complaint);
 }
 
 void answerWith(const Client::Done& done, const Request& request,

@@ -71,8 +71,7 @@ bool errorContainsAny(const HttpClient::Response& answer,
                       std::initializer_list<std::string_view> words)
 {
     const auto complaint = gatewayErrorText(answer.status, answer.body);
-    return std::ranges::any_of(
-        words, [&complaint](auto each) { return complaint.find(each) != std::string::npos; });
+    return std::ranges::any_of(words, [&complaint](auto each) { return complaint.contains(each); });
 }
 
 /// Polls two sources: /debug/vars, which has Raft's own status, and the gateway, which has a status
@@ -130,7 +129,7 @@ private:
             "etcdserver: no leader", "etcdserver: invalid auth token"};
         const auto words = gatewayErrorText(answer.status, answer.body);
         const bool tells =
-            m_http.contact().password.empty() || std::ranges::count(harmless, words) > 0;
+            m_http.contact().password.empty() || std::ranges::contains(harmless, words);
         return fail(fmt::format("{} {}: {}", m_http.contact().address.text(), what,
                                 tells ? words : gatewayErrorText(answer.status, "")));
     }

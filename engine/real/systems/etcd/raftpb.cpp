@@ -101,7 +101,7 @@ Command requestOf(BytesView data)
     const auto body = request.bytes;
     switch (readable ? request.tag : 0) {
     case 2:
-        return oldRequestOf(std::ranges::count(methods, body) != 0 ? data : body);
+        return oldRequestOf(std::ranges::contains(methods, body) ? data : body);
     case 3:
         return protoField(body, 2).bytes.empty() ? Command(kv::Get{textField(body, 1)})
                                                  : Chore{"read a range"};

@@ -12,10 +12,10 @@ namespace {
 bool passesOn(const Message& sent, const Command& command)
 {
     if (const auto* propose = std::get_if<Propose>(&sent)) {
-        return std::ranges::count(propose->commands, command) > 0;
+        return std::ranges::contains(propose->commands, command);
     }
     const auto* append = std::get_if<AppendEntries>(&sent);
-    return append != nullptr && std::ranges::count(append->entries, command, &Entry::command) > 0;
+    return append != nullptr && std::ranges::contains(append->entries, command, &Entry::command);
 }
 
 bool confirmsARead(const Message& sent)

@@ -46,7 +46,7 @@ public:
             return;
         }
         const auto& page = contact().resource;
-        m_page.send({.target = "/" + page + (page.find(";csv") == std::string::npos ? ";csv" : ""),
+        m_page.send({.target = "/" + page + (!page.contains(";csv") ? ";csv" : ""),
                      .authorization = basicAuthorization(contact())},
                     timeout,
                     [this, done](const HttpClient::Response& answer) { done(read(answer)); });

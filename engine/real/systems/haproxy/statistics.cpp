@@ -82,8 +82,7 @@ std::string failedCheckOf(const CsvRow& row)
 {
     auto status = row.text("check_status");
     status.erase(0, status.starts_with("* ") ? 2 : 0);
-    if (status.empty() || status == "INI" || status == "UNK"
-        || status.find("OK") != std::string::npos) {
+    if (status.empty() || status == "INI" || status == "UNK" || status.contains("OK")) {
         return {};
     }
     const auto code = row.number("check_code");

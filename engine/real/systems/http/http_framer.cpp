@@ -34,7 +34,7 @@ bool beginsLikeHttp(std::string_view bytes)
     const auto line = bytes.substr(0, bytes.find('\n'));
     const bool isWhole = line.size() < bytes.size();
     return ascii::isUpper(line.empty() ? 0 : line.front())
-        && (!isWhole || line.find("HTTP/1.") != std::string_view::npos);
+        && (!isWhole || line.contains("HTTP/1."));
 }
 
 } // namespace

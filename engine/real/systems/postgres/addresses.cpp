@@ -45,7 +45,7 @@ std::string takeHosts(Keywords& words)
     if (ports.size() == 1 && !ports.front().empty()) {
         ports.resize(hosts.size(), valueOf(words, "port"));
     }
-    if (hosts.size() != ports.size() || std::ranges::count(hosts, std::string()) > 0) {
+    if (hosts.size() != ports.size() || std::ranges::contains(hosts, std::string())) {
         return {};
     }
     std::string text;

@@ -45,7 +45,7 @@ public:
         }
         auto sql = std::visit([this](const auto& each) { return this->sqlFor(each); },
                               node::payloadAs<Request>(payload));
-        if (sql.empty() || sql.find('\0') != std::string::npos) {
+        if (sql.empty() || sql.contains('\0')) {
             refuse(std::move(done),
                    sql.empty() ? "only the coordinator of shards takes a transfer"
                                : "PostgreSQL takes no text with a zero byte");

@@ -168,8 +168,8 @@ Result<void> resolveConnections(WatchPlan& plan, std::vector<Endpoint>& endpoint
 bool mayReuseLogin(const ConnectionConfig& from, const Address& named)
 {
     const bool hasTls = !isUnixSocket(from.address) && !allowsPlainText(from.options);
-    return (isOnThisMachine(from.address) || !isOnThisMachine(named))
-        && named.host.find(',') == std::string::npos && !(hasTls && isUnixSocket(named));
+    return (isOnThisMachine(from.address) || !isOnThisMachine(named)) && !named.host.contains(',')
+        && !(hasTls && isUnixSocket(named));
 }
 
 Keywords keywordsOf(const ConnectionConfig& contact)

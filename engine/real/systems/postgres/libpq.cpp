@@ -78,7 +78,7 @@ bool isSecret(const std::string& keyword)
 
 std::optional<Keywords> parseKeywords(const std::string& text)
 {
-    const bool isWhole = text.find('\0') == std::string::npos;
+    const bool isWhole = !text.contains('\0');
     auto* list = isWhole ? pq().parse.call(text.c_str(), nullptr) : nullptr;
     return list != nullptr ? std::optional(takeValues(list)) : std::nullopt;
 }

@@ -43,7 +43,7 @@ void ClientPool::load(const sim::Load& load, EventId act)
     const auto count = static_cast<std::int64_t>(load.clients.size());
     std::int64_t place = 0;
     for (auto& caller : m_clients) {
-        caller.loaded = std::ranges::count(load.clients, caller.id) > 0;
+        caller.loaded = std::ranges::contains(load.clients, caller.id);
         caller.next = now + (caller.loaded ? load.interval / count * place++ : Duration::zero());
         sendNext(caller);
     }

@@ -102,7 +102,7 @@ Result<void> readRandomKinds(std::string text, RunPlan& plan)
     plan.faults.procedures.clear();
     std::istringstream words(text);
     for (std::string word; words >> word && word != "none";) {
-        if (word != "all" && std::ranges::count(known, word) == 0) {
+        if (word != "all" && !std::ranges::contains(known, word)) {
             return fail(fmt::format("expected all, none or some of {}, found '{}'",
                                     fmt::join(known, ", "), word.substr(0, 40)));
         }
@@ -223,7 +223,7 @@ std::vector<std::string> missingPackages(const System& system)
 {
     std::vector<std::string> packages;
     for (const auto& need : system.traits().programs) {
-        if (!fileFor(need, system) && std::ranges::count(packages, need.package) == 0) {
+        if (!fileFor(need, system) && !std::ranges::contains(packages, need.package)) {
             packages.push_back(need.package);
         }
     }

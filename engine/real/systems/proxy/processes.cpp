@@ -248,7 +248,7 @@ Result<std::uint16_t> Processes::reservePort()
 NodeId Processes::resolve(std::string_view identity) const
 {
     for (std::uint32_t i = 0; i < m_members.size(); ++i) {
-        if (std::ranges::count(m_members[i].launch.identities, identity) > 0) {
+        if (std::ranges::contains(m_members[i].launch.identities, identity)) {
             return NodeId(i + 1);
         }
     }
@@ -262,7 +262,7 @@ Result<void> Processes::start(NodeId id)
     auto& member = m_members[id.value - 1];
     const auto& words = member.launch.command;
     const auto file = m_plan->files.at(words.front()).string();
-    if (file.find('=') != std::string::npos) {
+    if (file.contains('=')) {
         return fail("'" + file + "' cannot be started: expected a path without '='");
     }
     support::process::Program program{"/usr/bin/env", {"-i"}, m_layout.siteOf(id).folder, m_user};

@@ -94,9 +94,8 @@ struct SystemRun::ActionApplier
 bool RunReport::passed() const
 {
     return began && problem.empty() && !hasUnexpectedViolation
-        && std::ranges::count(lines, scenario::interpreter::LineReport::Status::Failed,
-                              &scenario::interpreter::LineReport::status)
-        == 0;
+        && !std::ranges::contains(lines, scenario::interpreter::LineReport::Status::Failed,
+                                  &scenario::interpreter::LineReport::status);
 }
 
 SystemRun::SystemRun(PlanPtr plan)
@@ -538,7 +537,7 @@ bool SystemRun::Script::isViolated(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
     return line.invariant ? recorded[*line.invariant] == VerdictStatus::Violated
-                          : std::ranges::count(recorded, VerdictStatus::Violated) > 0;
+                          : std::ranges::contains(recorded, VerdictStatus::Violated);
 }
 
 std::string unknownBytesText(std::uint64_t bytes)

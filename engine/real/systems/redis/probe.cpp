@@ -119,7 +119,7 @@ private:
     {
         // Keep the chosen group while the Sentinel monitors it, even if the group fails over to a
         // primary that is not a known member yet.
-        if (m_group.empty() || info.find(":name=" + m_group + ",") == std::string::npos) {
+        if (m_group.empty() || !info.contains(":name=" + m_group + ",")) {
             if (!m_requestedGroup.empty()) {
                 finish(
                     fail(m_connection.address().text() + " watches no group " + m_requestedGroup));

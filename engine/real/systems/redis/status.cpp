@@ -32,7 +32,7 @@ NodeId meet(ParsedStatus& status, std::string_view host, std::string_view port,
     auto identity = address->text();
     const auto id = resolve(identity);
     if (status.others.size() < maxKnownMembers
-        && std::ranges::count(status.others, identity, &ReportedMember::identity) == 0) {
+        && !std::ranges::contains(status.others, identity, &ReportedMember::identity)) {
         status.others.push_back({std::move(identity), "", std::string(role), *address});
     }
     return id;
@@ -138,7 +138,7 @@ void readClusterNode(ParsedStatus& status, std::string_view line, const MemberRe
             meet(status, address.substr(0, colon), address.substr(colon + 1), "", resolve);
         auto& suspects = status.state.suspects;
         if (id && (hasFlag(flags, "fail") || hasFlag(flags, "fail?"))
-            && std::ranges::count(suspects, id) == 0) {
+            && !std::ranges::contains(suspects, id)) {
             suspects.push_back(id);
         }
     }
@@ -293,7 +293,7 @@ ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> an
     const auto add = [&](const RespValue& each, std::string_view role) {
         const auto id = meet(status, each.valueOf("ip"), each.valueOf("port"), role, resolve);
         const bool suspect = hasFlag(each, "s_down");
-        if (id && suspect && std::ranges::count(state.suspects, id) == 0) {
+        if (id && suspect && !std::ranges::contains(state.suspects, id)) {
             state.suspects.push_back(id);
         }
         status.ready = status.ready && !suspect && !hasFlag(each, "disconnected")

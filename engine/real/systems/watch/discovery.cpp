@@ -500,7 +500,7 @@ std::vector<trace::Symptom> Discovery::symptoms() const
                            name + ": " + each.text, each.level});
         }
     }
-    if (m_full && std::ranges::count(all, "laneless", &trace::Symptom::name) == 0) {
+    if (m_full && !std::ranges::contains(all, "laneless", &trace::Symptom::name)) {
         all.push_back({"laneless", "", "", fmt::format("members beyond the first {}", maxMembers),
                        trace::Symptom::Level::Unwatched});
     }

@@ -82,7 +82,7 @@ private:
         const auto isOf = [&](std::string ClientConventions::*kind) {
             return !scheme.empty()
                 && (scheme == m_conventions.*kind
-                    || std::ranges::count(m_traits.forks, scheme, kind) > 0);
+                    || std::ranges::contains(m_traits.forks, scheme, kind));
         };
         const auto& secure = m_conventions.tlsScheme;
         if (isOf(&ClientConventions::tlsScheme)) {
@@ -116,8 +116,7 @@ private:
         if (m_conventions.hasResource && password.find_first_of("/?") != std::string_view::npos) {
             return fail("expected %2F, %3F and %40 for a /, a ? and an @ in a name or a password");
         }
-        const bool hasUser =
-            m_conventions.hasResource || password.find(':') != std::string_view::npos;
+        const bool hasUser = m_conventions.hasResource || password.contains(':');
         text.remove_prefix(at + 1);
         auto& into = m_endpoint.credentials;
         const auto done = undoPercentEscapes(hasUser ? takeUpTo(password, ':') : "", into.user);

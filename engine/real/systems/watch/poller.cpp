@@ -88,7 +88,7 @@ void Poller::handleResult(Result<MemberStatus> status, Instant asked)
     const auto why = withoutSecrets(status.error().message, m_tries).substr(0, longestReason);
     if (m_hasAnswered || m_try == 0) {
         m_errors = why;
-    } else if (!credentials().password.empty() && m_errors.find(why) == std::string::npos) {
+    } else if (!credentials().password.empty() && !m_errors.contains(why)) {
         m_errors += "; " + why;
     }
     // If the member has responded without a login before, it may require one now, so try all again.

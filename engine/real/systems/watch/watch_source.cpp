@@ -242,7 +242,7 @@ Result<void> awaitMembers(IoLoop& loop, const Discovery& discovery, const Progre
     }
     std::string why = "no member reports its status";
     for (const auto& node : discovery.nodes()) {
-        const bool namesIt = node.why.find(node.address) != std::string::npos;
+        const bool namesIt = node.why.contains(node.address);
         why += "; " + (namesIt ? node.why : node.address + ": " + node.why);
     }
     return fail(why);

@@ -44,7 +44,7 @@ std::vector<VerbCorrection> rewordingsOf(std::string_view verb,
                                          const faults::actions::WordReader& words)
 {
     const auto& verbs = allVerbs();
-    const auto isVerb = [&](std::string_view word) { return std::ranges::count(verbs, word) > 0; };
+    const auto isVerb = [&](std::string_view word) { return std::ranges::contains(verbs, word); };
     std::vector<VerbCorrection> all;
     if (verb == "wait" && (words.peek() == "until" || words.peek() == "for")) {
         all.push_back({faults::actions::isDigit(words.peek(1).empty() ? ' ' : words.peek(1).front())
@@ -134,7 +134,7 @@ std::string settingSuggestion(const faults::actions::Setting& setting, const nod
     // "spares" for "shards".
     const auto* nearest = faults::actions::closestMatch(setting.key, known);
     const auto mentions = [word = " " + setting.key + " "](const node::ParameterCard& each) {
-        return each.text.find(word) != std::string::npos;
+        return each.text.contains(word);
     };
     if (nearest != nullptr && !nearest->starts_with(setting.key)
         && !setting.key.starts_with(*nearest) && std::ranges::any_of(card.parameters, mentions)) {

@@ -97,7 +97,7 @@ bool HeldElectionTactic::awaits(const node::Observation& step)
     };
     switch (m_stage) {
     case Stage::Campaign:
-        if (before < 0 || before == role || std::ranges::count(m_minority, step.node) > 0) {
+        if (before < 0 || before == role || std::ranges::contains(m_minority, step.node)) {
             return false;
         }
         if (m_skips > 0) {
@@ -202,7 +202,7 @@ HeldElectionTactic::Move HeldElectionTactic::hold(const sim::Simulation& world, 
         return everyone[packet.from] != m_sender || packet.sent < m_changed;
     });
     const auto isHeld = [&](const sim::Packet& packet) {
-        return std::ranges::count(m_held, packet.id) > 0;
+        return std::ranges::contains(m_held, packet.id);
     };
     if (packets.empty() && world.instant() < m_changed + 5ms) {
         return {.pause = 1ms}; // The messages may still wait for the disk.

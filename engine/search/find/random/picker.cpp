@@ -97,7 +97,7 @@ sim::Action withOtherSide(sim::Partition partition, const sim::Simulation& world
 {
     std::vector<NodeId> rest;
     for (const auto& member : world.setup()->members) {
-        if (std::ranges::count(partition.groups.front(), member.id) == 0) {
+        if (!std::ranges::contains(partition.groups.front(), member.id)) {
             rest.push_back(member.id);
         }
     }

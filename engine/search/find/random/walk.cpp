@@ -107,7 +107,7 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
         return fail("expected restored disks in the budget, or a scenario that saves a disk");
     }
     // Add no load if the user has limited the requests, because a load would exceed that limit.
-    const bool mayLoad = std::ranges::count(goal.explicitBudgets, "requests") == 0;
+    const bool mayLoad = !std::ranges::contains(goal.explicitBudgets, "requests");
     std::optional<analysis::query::Query> question;
     if (!goal.question.empty()) {
         auto read = analysis::query::Query::parse(

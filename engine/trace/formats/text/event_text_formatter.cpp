@@ -226,7 +226,7 @@ std::string EventTextFormatter::sentenceWithLogLine(const Event& event) const
 {
     const auto text = sentence(event);
     const auto line = logLine(event);
-    return text.find(line) != std::string::npos ? text : text + ": " + line;
+    return text.contains(line) ? text : text + ": " + line;
 }
 
 std::string kindName(Kind kind)

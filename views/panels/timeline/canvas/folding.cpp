@@ -20,7 +20,7 @@ bool Folding::allowsAutomaticGroups() const
 void Folding::group(std::vector<NodeId> members)
 {
     for (auto& each : m_groups) {
-        std::erase_if(each, [&](NodeId node) { return std::ranges::count(members, node) > 0; });
+        std::erase_if(each, [&](NodeId node) { return std::ranges::contains(members, node); });
     }
     m_groups.push_back(std::move(members));
     std::erase_if(m_groups, [](const auto& each) { return each.size() < 2; });

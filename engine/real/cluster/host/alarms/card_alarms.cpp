@@ -70,7 +70,7 @@ void CardAlarms::evaluateRule(AlarmRule& row, const node::Node& node, Instant no
         const auto since = row.since[key] = known != before.end() ? known->second : now;
         cases += now - since >= row.after ? 1 : 0;
         if (now - since >= row.after
-            && std::ranges::count(m_found, card.name, &trace::Symptom::name) == 0) {
+            && !std::ranges::contains(m_found, card.name, &trace::Symptom::name)) {
             m_found.push_back({.name = card.name,
                                .text = filledAlarm(fieldPathOf(card, "alarm"), scope, subject)});
         }

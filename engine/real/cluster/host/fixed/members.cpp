@@ -18,8 +18,8 @@ bool hasMetAnotherMajority(const FolderMembers& requested, const node::Setup& se
                            const Roster& roster, const std::vector<NodeId>& met)
 {
     const auto others = static_cast<std::size_t>(std::ranges::count_if(met, [&](NodeId peer) {
-        return setup.member(peer) == nullptr && std::ranges::count(roster.removed, peer) == 0
-            && std::ranges::count(roster.added, peer, &MemberAddress::id) == 0;
+        return setup.member(peer) == nullptr && !std::ranges::contains(roster.removed, peer)
+            && !std::ranges::contains(roster.added, peer, &MemberAddress::id);
     }));
     const auto voters = requested.voters.size();
     return voters != 0 && (voters / 2 + 1) + ((voters + others) / 2 + 1) <= voters + others;
@@ -76,7 +76,7 @@ std::string membersText(const FolderMembers& fixed)
     std::vector<std::string> voters;
     for (const auto& member : fixed.members) {
         all.push_back(printable(member.name));
-        if (std::ranges::count(fixed.voters, member.id) != 0) {
+        if (std::ranges::contains(fixed.voters, member.id)) {
             voters.push_back(all.back());
         }
     }

@@ -147,9 +147,8 @@ void FaultLedger::recordFault(const Fault& fault, FaultInForce reported,
     m_activeFaults.push_back(std::move(entering.row));
     std::erase_if(m_activeFaults, [&](const ActiveFault& row) {
         return row.settings.empty()
-            && std::ranges::count(network.rules(), row.reported.rule,
-                                  &faults::network::Network::ActiveRule::name)
-            == 0;
+            && !std::ranges::contains(network.rules(), row.reported.rule,
+                                      &faults::network::Network::ActiveRule::name);
     });
 }
 
@@ -169,7 +168,7 @@ FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
     std::vector<std::pair<faults::network::Heal, std::string>> heals;
     for (const auto& row : m_activeFaults) {
         for (const auto& [kind, from, to] : row.settings) {
-            const bool isBoth = std::ranges::count(row.settings, Setting{kind, to, from}) > 0;
+            const bool isBoth = std::ranges::contains(row.settings, Setting{kind, to, from});
             // Both ends of the link must log the same line, so that explorers show one action. So a
             // two-way cut is healed once, starting from the lower id.
             if (row.reported.line == line && kind == Setting::Kind::Cut && (!isBoth || from < to)

@@ -17,7 +17,7 @@ namespace {
 
 bool isClientOfRestore(const std::string& value, RequestId id)
 {
-    return value.find(restoreValue({id.client})) != std::string::npos;
+    return value.contains(restoreValue({id.client}));
 }
 
 } // namespace

@@ -216,13 +216,14 @@ void StartCommands::playPastLastLine()
 /// Switches a new run to manual stepping, and lets its nodes start for `startUp`.
 void StartCommands::beginManualStepping(Duration startUp)
 {
-    auto& session = m_shared.run.session();
+    auto& engine = m_shared.run.session();
     m_shared.playback.setManual(true);
     // The switch finishes the nodes' first disk syncs with acts, which are not the user's work.
-    session.catchUp();
+    engine.catchUp();
     m_files.markSaved();
+    engine.play({session::Pace::Kind::Manual, 1.0}); // catchUp() leaves the status at "paused".
     if (startUp > Duration::zero()) {
-        session.runFor(startUp);
+        engine.runFor(startUp);
     }
 }
 

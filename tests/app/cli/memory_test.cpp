@@ -29,7 +29,8 @@ protected:
     }
 
     const std::string addressSpace = "ulimit -v 130000; ";
-    const std::string resident = "ulimit -v 1000000; ulimit -m 51700; ";
+    /// The program needs about 35 MiB before it runs a line, and keeps 16 MiB in reserve.
+    const std::string resident = "ulimit -v 1000000; ulimit -m 72200; ";
 };
 
 TEST_F(MemoryEnd, HasFileLineAndLimitWhenAnAllocationFails)
@@ -44,7 +45,7 @@ TEST_F(MemoryEnd, ComesBeforeTheKernelsKillInEachVerb)
              "run", "lesson", "sweep --crash n1", "find --broken", "show", "state --at 1",
              "when --query 'any(up)'", "follow", "replay", "export -o " + at("x.svg"), "operations",
              "explain", "stats", "check", "compare " + at("election.scenario")}) {
-        expectEnd(resident, verb + " " + at("long.scenario"), "long.scenario:4: .* 50");
+        expectEnd(resident, verb + " " + at("long.scenario"), "long.scenario:4: .* 70");
     }
     EXPECT_FALSE(std::filesystem::exists(at("x.svg")));
     EXPECT_EQ(cli("run " + at("election.scenario"), resident).status, 0);
@@ -54,7 +55,7 @@ TEST_F(MemoryEnd, ComesInAnExperiment)
 {
     put("wide.scenario", "cluster raft clients=50\nload loop=open rate=3000/s\nrun 20s\nseeds 2\n");
     const auto words = "experiment " + at("wide.scenario") + " --threads ";
-    expectEnd(resident, words + "1", "wide.scenario:3: .* [45][0-9]");
+    expectEnd(resident, words + "1", "wide.scenario:3: .* [67][0-9]");
     EXPECT_THAT(cli(words + "2", resident).err, testing::EndsWith("may use, or fewer --threads\n"));
 }
 
@@ -65,7 +66,7 @@ TEST_F(MemoryEnd, ComesOnceFromTheThreadsOfASearch)
     const auto search = "find " + at("wide.scenario")
         + " --broken --settle 1000s --strategy random --steps 3000000 --threads ";
     expectEnd(addressSpace, search + "4", "wide.scenario:3: .* 126");
-    expectEnd(resident, search + "2", "wide.scenario:3: .* [45][0-9]");
+    expectEnd(resident, search + "2", "wide.scenario:3: .* [67][0-9]");
     expectEnd(addressSpace, search + "1000", "wide.scenario:3: .* 126");
 }
 

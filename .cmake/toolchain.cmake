@@ -7,6 +7,16 @@ if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${oldest_${CMAKE_CXX_COMPILER_ID}}")
                         "${CMAKE_CXX_COMPILER} has the version ${CMAKE_CXX_COMPILER_VERSION}.")
 endif()
 
+# Clang and clang-tidy would take the newest libstdc++ in /usr, which can be older than that of g++.
+find_program(LIGHTCONE_GCC g++)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND LIGHTCONE_GCC AND PROJECT_IS_TOP_LEVEL)
+    execute_process(COMMAND "${LIGHTCONE_GCC}" -print-libgcc-file-name OUTPUT_VARIABLE libgcc
+                    COMMAND_ERROR_IS_FATAL ANY)
+    cmake_path(GET libgcc PARENT_PATH gccFolder)
+    add_compile_options("--gcc-install-dir=${gccFolder}")
+    add_link_options("--gcc-install-dir=${gccFolder}")
+endif()
+
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

@@ -147,10 +147,13 @@ void SystemForm::validateInput()
             std::swap(fieldError, m_note);
         }
     }
+    const auto showError = [&](QWidget& field) {
+        common::run::setFieldError(field, &field == wrongField ? fieldError : QString());
+    };
     for (auto* box : m_counts) {
-        common::run::setFieldError(*box, box == wrongField ? fieldError : QString());
+        showError(*box);
     }
-    common::run::setFieldError(*m_more, m_more == wrongField ? fieldError : QString());
+    showError(*m_more);
     emit changed();
 }
 

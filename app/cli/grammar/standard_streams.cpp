@@ -32,11 +32,9 @@ std::uint64_t maxInputBytes()
         / 2;
 }
 
-void requireOfInput(bool done)
+[[noreturn]] void refuseUnreadableInput()
 {
-    if (!done) {
-        refuse(std::string("the standard input cannot be read: ") + std::strerror(errno));
-    }
+    refuse(std::string("the standard input cannot be read: ") + std::strerror(errno));
 }
 
 } // namespace
@@ -66,7 +64,9 @@ std::string claimStandardInput()
     }
     const auto maximum = maxInputBytes();
     const int copy = ::memfd_create("standard input", 0);
-    requireOfInput(copy >= 0);
+    if (copy < 0) {
+        refuseUnreadableInput();
+    }
     std::string piece(1 << 20, '\0');
     std::uint64_t size = 0;
     while (const auto count = std::fread(piece.data(), 1, piece.size(), stdin)) {
@@ -79,9 +79,13 @@ std::string claimStandardInput()
                                "that this process may use",
                                maximum >> 20));
         }
-        requireOfInput(::write(copy, piece.data(), count) == static_cast<ssize_t>(count));
+        if (::write(copy, piece.data(), count) != static_cast<ssize_t>(count)) {
+            refuseUnreadableInput();
+        }
     }
-    requireOfInput(std::ferror(stdin) == 0 && ::dup2(copy, STDIN_FILENO) >= 0);
+    if (std::ferror(stdin) != 0 || ::dup2(copy, STDIN_FILENO) < 0) {
+        refuseUnreadableInput();
+    }
     ::close(copy);
     return std::string(standardInputPath);
 }

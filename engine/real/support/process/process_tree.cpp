@@ -38,9 +38,10 @@ private:
     std::size_t m_count = 0;
 };
 
+/// Returns a closed descriptor if `folder` is closed, for example because its process has ended.
 Descriptor openForReading(int folder, const char* name)
 {
-    return Descriptor(::openat(folder, name, O_RDONLY | O_CLOEXEC));
+    return Descriptor(folder == -1 ? -1 : ::openat(folder, name, O_RDONLY | O_CLOEXEC));
 }
 
 /// Visits the entries of a folder whose names are numbers.

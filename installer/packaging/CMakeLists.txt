@@ -42,6 +42,20 @@ set_target_properties(${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
 install(TARGETS ${libraries} LIBRARY DESTINATION ${libraryFolder})
 install(FILES ${links} "${LIGHTCONE_MODULE_FOLDER}/list.txt" DESTINATION ${libraryFolder}/modules)
 
+# The programs need a libstdc++ as new as the compiler's. If the compiler is not the distribution's,
+# other machines of that distribution lack this library, so it is installed with ours.
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6
+                OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE)
+if(IS_ABSOLUTE "${runtime}")
+    file(REAL_PATH "${runtime}" runtime)
+    if(NOT runtime MATCHES "^(/usr)?/lib")
+        set(copy "${CMAKE_CURRENT_BINARY_DIR}/libstdc++.so.6")
+        execute_process(COMMAND "${CMAKE_STRIP}" --strip-unneeded -R .comment -o "${copy}" "${runtime}"
+                        COMMAND_ERROR_IS_FATAL ANY)
+        install(FILES "${copy}" DESTINATION ${libraryFolder})
+    endif()
+endif()
+
 # What find_package(lightcone) needs.
 include(CMakePackageConfigHelpers)
 install(TARGETS lightcone_engine EXPORT lightcone-targets LIBRARY DESTINATION ${libraryFolder}

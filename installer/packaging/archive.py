@@ -11,13 +11,16 @@ import sys
 import tempfile
 
 # Every Linux has these. The host's libpq must find the OpenSSL and the zlib that it was built for.
-OF_THE_HOST = re.compile(r"lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|ssl|crypto|z)\.so|ld-linux")
+OF_THE_HOST = re.compile(r"lib(c|m|dl|rt|pthread|resolv|gcc_s|ssl|crypto|z)\.so|ld-linux")
 
 # The host's come first, and ours serve only a host that has none. The first three read the host's
 # configuration of fonts. Its graphics driver does not load beside an older libwayland, and without
 # that driver Qt draws no title bars.
 FALLBACKS = re.compile(r"lib(fontconfig|freetype|expat|wayland-(client|cursor|egl))\.so")
 HOST_FOLDERS = [f"/usr/lib/{platform.machine()}-linux-gnu", "/usr/lib64"]
+
+# These come with the compiler, which need not be a Debian package.
+OF_GCC = re.compile(r"lib(stdc\+\+|gomp|atomic)\.so")
 
 PLUGINS = Path(__file__).resolve().with_name("qt-plugins")
 FONTS = {
@@ -28,11 +31,11 @@ FONTS = {
 NOTICE = """Lightcone {version}
 
 Start bin/lightcone. The command line is bin/lightcone-cli, and a real node bin/lightcone-node.
-They need Linux with glibc {glibc} or later, libstdc++, zlib and OpenSSL 3. The folder can be moved.
+They need Linux with glibc {glibc} or later, zlib and OpenSSL 3. The folder can be moved.
 The manual begins at share/lightcone/manual/start.md.
 
 Lightcone is under the GPL, version 3 or later; see LICENSE. The libraries and fonts come from
-{system}. The folder licences has their terms, and sources.txt there names their source packages.
+{system} and from GCC. The folder licences has their terms, and sources.txt there their sources.
 """
 
 
@@ -82,7 +85,7 @@ class Archive:
     def add_libraries(self) -> None:
         for path in sorted(set(re.findall(r"=> (/.*) \(0x", output("ldd", *self.binaries())))):
             name = Path(path).name
-            if not OF_THE_HOST.match(name) and not name.startswith("liblightcone"):
+            if not OF_THE_HOST.match(name) and not (self.libraries / name).exists():
                 folder = "fallback" if FALLBACKS.match(name) else ""
                 self.take(Path(path), self.libraries / folder)
 
@@ -96,12 +99,15 @@ class Archive:
     def add_licences(self) -> None:
         folder = self.root / "licences"
         shutil.copytree("/usr/share/common-licenses", folder / "common-licenses")
+        shutil.copy("/usr/share/doc/libstdc++6/copyright", folder / "gcc.txt")
+        packaged = [each for each in self.taken if not OF_GCC.match(each.name)]
         # A package may list its file with or without /usr.
-        owners = output("dpkg", "-S", *("*" + str(f).removeprefix("/usr") for f in self.taken))
+        owners = output("dpkg", "-S", *("*" + str(f).removeprefix("/usr") for f in packaged))
         packages = sorted(set(re.findall(r"^([a-z0-9.+-]+):", owners, re.M)))
         for package in packages:
             shutil.copy(f"/usr/share/doc/{package}/copyright", folder / f"{package}.txt")
-        (folder / "sources.txt").write_text(output(
+        gcc = "libstdc++, libgomp, libatomic: gcc " + output("g++", "-dumpfullversion")
+        (folder / "sources.txt").write_text(gcc + output(
             "dpkg-query", "-Wf", "${Package}: ${source:Package} ${source:Version}\n", *packages))
         shutil.copy(Path(__file__).resolve().parents[2] / "LICENSE", self.root)
 

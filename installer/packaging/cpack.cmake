@@ -46,12 +46,17 @@ set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
     "qt6-translations-l10n, fonts-noto-cjk, bash-completion, etcd-server, redis-server, libpq5, postgresql, haproxy")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
-set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION TRUE)
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
-    "${CMAKE_CURRENT_SOURCE_DIR}/debian/postinst"
-    "${CMAKE_CURRENT_SOURCE_DIR}/debian/prerm"
-    "${CMAKE_CURRENT_SOURCE_DIR}/debian/postrm"
-    "${CMAKE_CURRENT_SOURCE_DIR}/debian/triggers")
+
+# The copies have the modes that Debian requires. CPack's own strict modes make `triggers` executable.
+foreach(name postinst prerm postrm triggers)
+    set(mode OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
+    if(NOT name STREQUAL "triggers")
+        list(APPEND mode OWNER_EXECUTE GROUP_EXECUTE WORLD_EXECUTE)
+    endif()
+    configure_file(debian/${name} control/${name} COPYONLY FILE_PERMISSIONS ${mode})
+    list(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA "${CMAKE_CURRENT_BINARY_DIR}/control/${name}")
+endforeach()
+
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}")
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME lightcone)

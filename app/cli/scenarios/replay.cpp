@@ -4,7 +4,6 @@
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
 #include "engine/language/plural.h"
-#include "engine/session/saving/old_steps.h"
 #include "engine/trace/formats/text/event_line.h"
 #include "engine/trace/hash.h"
 
@@ -26,7 +25,6 @@ int replay(const Arguments& arguments)
     const auto& again = compared.replayedTrace;
     const auto& first = compared.firstDifference;
     const bool identical = !first;
-    const auto release = session::releaseOf(again->about());
     const trace::formats::EventTextFormatter formatter(recording.trace->about());
     const auto line = [&](const trace::Trace& trace) {
         return first && first->value <= trace.size()
@@ -38,9 +36,6 @@ int replay(const Arguments& arguments)
             {"identical", identical},
             {"events", recording.trace->size()},
             {"hash", fmt::format("{:016x}", trace::traceHash(*recording.trace))}};
-        if (!release.empty()) {
-            object["release"] = release;
-        }
         if (first) {
             object["firstDifference"] = first->value;
             object["recorded"] = line(*recording.trace);
@@ -48,8 +43,7 @@ int replay(const Arguments& arguments)
         }
         std::cout << prettyJson(object);
     } else if (identical) {
-        std::cout << fmt::format("identical{}{}: {}, trace {:016x}\n",
-                                 release.empty() ? "" : " with the steps of release " + release,
+        std::cout << fmt::format("identical{}: {}, trace {:016x}\n",
                                  recording.damage ? " up to where the file is damaged" : "",
                                  language::counted(recording.trace->size(), "event"),
                                  trace::traceHash(*recording.trace));

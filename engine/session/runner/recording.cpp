@@ -5,7 +5,6 @@
 #include "engine/session/load_limit.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/runner/traced_simulation.h"
-#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -176,22 +175,7 @@ Result<ReplayResult> replay(const Recording& recording, const Progress& work)
         return scenario.error();
     }
     const auto plan = preparePlan(std::move(*scenario));
-    if (!plan) {
-        return plan.error();
-    }
-    auto today = replayWithPlan(recording, *plan, work);
-    if (!today || !today->firstDifference) {
-        return today;
-    }
-    for (const auto& old : plansForAllReleases(*plan)) {
-        if (old != *plan) {
-            if (auto again = replayWithPlan(recording, old, work);
-                !again || !again->firstDifference) {
-                return again;
-            }
-        }
-    }
-    return today;
+    return plan ? replayWithPlan(recording, *plan, work) : plan.error();
 }
 
 } // namespace lightcone::session

@@ -67,7 +67,7 @@ ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan)
     : m_plan(atClusterLine(std::move(plan)))
     , m_simulation(*m_plan->protocol, m_plan->setup, m_plan->settings)
     , m_monitor(*m_plan->protocol, m_plan->setup)
-    , m_interpreter(m_plan->lines, {.oldRepairs = m_plan->settings.oldRepairs})
+    , m_interpreter(m_plan->lines)
     , m_interventions(
           std::make_shared<const std::vector<scenario::parser::PlannedLine>>(m_plan->interventions))
     , m_paused(m_plan->setup->members.size(), false)
@@ -95,7 +95,7 @@ ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation w
     : m_plan(std::move(plan))
     , m_simulation(std::move(world))
     , m_monitor(std::move(monitor))
-    , m_interpreter(m_plan->lines, {.oldRepairs = m_plan->settings.oldRepairs})
+    , m_interpreter(m_plan->lines)
     , m_interventions(std::make_shared<const std::vector<scenario::parser::PlannedLine>>())
     , m_paused(m_plan->setup->members.size(), false)
 {

@@ -142,9 +142,6 @@ public:
         return m_interpreter.unfinishedFaults();
     }
 
-    /// Returns true if sim::Settings::oldRepairs has changed the run.
-    [[nodiscard]] bool hasUsedOldRepairs() const { return m_interpreter.hasUsedOldRepairs(); }
-
     /// Returns the latest text, question or verdict.
     [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const
     {

@@ -1,7 +1,6 @@
 #include "engine/session/runner/traced_simulation.h"
 
 #include "engine/core/check.h"
-#include "engine/node/releases.h"
 #include "engine/scenario/parser/reading/line_replacement.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/unfinished_faults.h"
@@ -239,7 +238,7 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
     }
     text += fmt::format("at #{} stop\n", end.value);
     auto marks = metadataOf(*view.trace, interventions, end);
-    marks.release = node::knownReleases().back();
+    marks.release = currentRelease;
     return withMetadata(text, marks);
 }
 

@@ -2,7 +2,6 @@
 
 #include "engine/session/replay/act_targets.h"
 #include "engine/session/runner/traced_simulation.h"
-#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
@@ -39,26 +38,6 @@ ReplayMatch agreementOf(const scenario::parser::PlanPtr& plan, const SessionMeta
         same = event;
     }
     return {plan, same};
-}
-
-/// Compares the saved run with the plan, under the behaviour of the release that saved the session.
-/// If the session names no release, uses the newest release that matches the longest prefix.
-ReplayMatch bestAgreement(const scenario::parser::PlanPtr& plan, const SessionMetadata& marks)
-{
-    if (!marks.release.empty()) {
-        return agreementOf(withBehaviourOfRelease(plan, marks.release), marks);
-    }
-    auto best = agreementOf(plan, marks);
-    if (best.difference.empty()) {
-        return best;
-    }
-    for (const auto& old : plansForAllReleases(plan)) {
-        if (old != plan && !best.difference.empty()) {
-            auto next = agreementOf(old, marks);
-            best = next.same > best.same ? std::move(next) : best;
-        }
-    }
-    return best;
 }
 
 /// Runs the scenario, and moves each intervention to the corresponding event of the new run.
@@ -200,7 +179,7 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
     if (marks.fingerprints.empty()) {
         return prepared;
     }
-    const auto agreement = bestAgreement(*prepared, marks);
+    const auto agreement = agreementOf(*prepared, marks);
     const auto& plan = agreement.plan;
     const auto& difference = agreement.difference;
     if (difference.empty()) {

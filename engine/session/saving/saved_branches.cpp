@@ -2,7 +2,6 @@
 
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/session/native/memory_limit.h"
-#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/session_metadata.h"
 
@@ -71,7 +70,6 @@ std::unique_ptr<ScenarioRunner> commonPast(const SimulationView& relative,
                                            const std::vector<scenario::parser::PlannedLine>& acts)
 {
     if (relative.inherited || relative.plan->settings != plan.settings
-        || releaseOf(relative.plan->about) != releaseOf(plan.about)
         || baseScenarioOf(relative.plan->scenario.text) != baseScenarioOf(plan.scenario.text)) {
         return nullptr;
     }
@@ -169,12 +167,6 @@ Result<void> simulateBranch(RestoredBranch& branch, const SimulationView* relati
 {
     Result<scenario::parser::PlanPtr> plan = branch.plan;
     const auto marks = readMetadata(branch.saved.scenario);
-    // If the branch does not name its release, first try the behaviour of the related branch's
-    // release.
-    const bool inherits =
-        relative != nullptr && marks.release.empty() && !marks.fingerprints.empty();
-    branch.plan =
-        withBehaviourOfRelease(*plan, inherits ? releaseOf(relative->plan->about) : marks.release);
     auto done = runToSavedEnd(branch, relative, progress);
     if (done && branch.notice.empty() && !runsAsSaved(*branch.simulation->trace(), marks)) {
         plan = realigned(plan);
@@ -309,8 +301,6 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
             !done) {
             return errorInBranch(branch.saved, done.error(), file);
         }
-        branch.hasOwnScenario = branch.hasOwnScenario
-            || (relative && releaseOf(relative->plan->about) != releaseOf(branch.plan->about));
     }
     return branches;
 }

@@ -32,6 +32,9 @@ struct SessionMetadata
     std::set<EventId> joinedActs{}; ///< the acts that continue the choice of an earlier act
 };
 
+/// The release that new sessions name.
+constexpr std::string_view currentRelease = "0.9";
+
 /// A saved session is compared and opened only up to this event, which keeps opening fast.
 constexpr EventId lastMarkedEvent(2'000'000);
 

@@ -3,7 +3,6 @@
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/native/branching_session.h"
-#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/event_text.h"
@@ -61,7 +60,7 @@ Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
 
 /// Simulates a recorded run again. Returns an error with the first differing event if the
 /// simulation diverges.
-Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& recorded,
+Result<std::unique_ptr<TracedSimulation>> repeatRecorded(const trace::Trace& recorded,
                                                          const scenario::parser::PlanPtr& plan,
                                                          const Progress& progress)
 {
@@ -98,26 +97,6 @@ Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& rec
     }
     notes.put(recorded.annotations().upTo(simulation->run().last()));
     return simulation;
-}
-
-/// Simulates a recorded run again with the behaviour of each release in turn, because a recording
-/// does not name its release. If all attempts fail, returns the error of the current release.
-Result<std::unique_ptr<TracedSimulation>> repeatRecorded(const trace::Trace& recorded,
-                                                         const scenario::parser::PlanPtr& plan,
-                                                         const Progress& progress)
-{
-    auto today = repeatWithPlan(recorded, plan, progress);
-    if (today) {
-        return today;
-    }
-    for (const auto& old : plansForAllReleases(plan)) {
-        if (old != plan && !progress.cancelled()) {
-            if (auto simulation = repeatWithPlan(recorded, old, progress)) {
-                return simulation;
-            }
-        }
-    }
-    return progress.cancelled() ? fail("cancelled") : today.error();
 }
 
 struct RecordedView final : SourceView

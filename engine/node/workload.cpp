@@ -15,8 +15,9 @@ using describe::Value;
 class Workload::Filling
 {
 public:
-    Filling(const Workload& workload, std::uint64_t number, Dice& dice)
+    Filling(const Workload& workload, KeptContents kept, std::uint64_t number, Dice& dice)
         : m_workload(workload)
+        , m_kept(kept)
         , m_number(number + 1)
         , m_dice(dice)
     {
@@ -106,15 +107,13 @@ private:
 
     [[nodiscard]] Value content(const Value& value, std::uint64_t number) const
     {
-        // A length of npos keeps the sample's contents, just as a key count of 0 keeps the sample's
-        // keys.
-        const auto length = m_workload.m_plan.length;
-        if (!isFillable(value) || length == std::string::npos) {
+        if (!isFillable(value) || m_kept == KeptContents::All) {
             return value;
         }
         if (value.kind() != ShapeKind::Text) {
-            return whole(value, number);
+            return m_kept == KeptContents::Amounts ? value : whole(value, number);
         }
+        const auto length = m_workload.m_plan.length;
         auto text = std::to_string(number);
         if (text.size() < length) {
             text.insert(0, length - text.size(), 'v');
@@ -151,6 +150,7 @@ private:
     }
 
     const Workload& m_workload;
+    KeptContents m_kept;
     std::uint64_t m_number; ///< the number from which this request's contents are generated
     Dice& m_dice;
     std::vector<std::uint64_t> m_used;
@@ -216,8 +216,9 @@ const RequestShare& Workload::choose(Dice& dice) const
 
 Result<PayloadPtr> Workload::fill(const RequestShare& share, std::uint64_t number, Dice& dice) const
 {
-    return m_protocol->payload(PayloadRole::Request,
-                               Filling(*this, number, dice).filled(share.sample, Facet::None));
+    return m_protocol->payload(
+        PayloadRole::Request,
+        Filling(*this, share.kept, number, dice).filled(share.sample, Facet::None));
 }
 
 /// Draws a key number from the configured distribution. Keys are numbered from 1.

@@ -37,11 +37,19 @@ struct KeyChoice
     friend bool operator==(const KeyChoice&, const KeyChoice&) = default;
 };
 
+/// The fields with Facet::Content that generated requests copy from their sample.
+enum class KeptContents : std::uint8_t {
+    None, ///< each request gets new contents
+    Amounts, ///< whole numbers are copied, and texts are new
+    All,
+};
+
 /// A request type of a mix and its relative frequency.
 struct RequestShare
 {
     describe::Value sample; ///< a value of the card's request shape, as a template
     double weight = 1;
+    KeptContents kept = KeptContents::None;
 };
 
 struct WorkloadPlan
@@ -56,8 +64,8 @@ struct WorkloadPlan
 
 /// Generates requests by number, starting at 0. The request types follow the mix. Fields with
 /// Facet::Key get one of the plan's keys, all different within a request. Fields with
-/// Facet::Content get a new value each time. Other fields are copied from the sample. A Workload is
-/// immutable.
+/// Facet::Content get a new value each time, unless their share keeps them. Other fields are copied
+/// from the sample. A Workload is immutable.
 class Workload
 {
 public:

@@ -40,7 +40,7 @@ inline std::vector<SizedCluster> sizedClusters()
         add("decree", fmt::format("paxos mode=single nodes={}", size),
             R"(mix="propose:1 inquire:1")");
         add("commit", fmt::format("two_phase_commit participants={}", size - 1),
-            R"(mix="{transact [write a 1, write b 1]}:1")");
+            R"(mix="{transact [write a 1, write b 1]}:1" values=unique)");
         add("primary", fmt::format("replication nodes={}", size));
         add("chain", fmt::format("replication strategy=chain nodes={}", size));
         add("quorum", fmt::format("replication strategy=quorum nodes={}", size));
@@ -56,7 +56,7 @@ inline std::vector<SizedCluster> sizedClusters()
     }
     all.push_back({"batching3", "raft nodes=3 grouped=true"});
     all.push_back({"threePhase3", "two_phase_commit participants=2 variant=threePhase",
-                   R"(mix="{transact [write a 1, write b 1]}:1")"});
+                   R"(mix="{transact [write a 1, write b 1]}:1" values=unique)"});
     return all;
 }
 

@@ -35,8 +35,9 @@ using real::cluster::LoadPlan;
 using real::cluster::LoadResult;
 
 /// Options with the same meaning as in a scenario's load line.
-constexpr std::array loadOptionNames{"clients",  "loop", "rate",         "arrivals", "think",
-                                     "duration", "mix",  "distribution", "keys",     "length"};
+constexpr std::array loadOptionNames{"clients", "loop",     "rate",  "arrivals",
+                                     "think",   "duration", "mix",   "distribution",
+                                     "keys",    "values",   "length"};
 
 /// Only requests about keys and values can be written to a history.
 void checkHasHistory(const node::Workload& workload, const std::string& protocol)
@@ -229,7 +230,9 @@ void addLoadOptions(Options& given)
         "get; otherwise its first request)")("keys", text(), "number of keys (5)")(
         "key-prefix", text(), "key prefix (k; with --history, a random prefix)")(
         "distribution", text(), "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
-        "length", text(), "minimum length of a value, in characters")(
+        "values", text(),
+        "unique: new values and amounts; written: those of the mix (new, except amounts in "
+        "braces)")("length", text(), "minimum length of a value, in characters")(
         "seed", text(), "the seed for requests, keys and think times; random by default")(
         "history", text(), "write the clients' operations as a Jepsen history, for `check`")(
         "json", "print a JSON object");

@@ -58,9 +58,10 @@ void describeNodes(node::Pictures& pictures)
                          {"transact", "", "transact [write a 2, write b 2]"},
                          {"read", "", "read a"}};
     // With a slower disk, a fault is likely to strike while a participant is in doubt.
-    pictures.traffic = {{"", "Each transaction writes two of 300 keys. A disk write takes 5 ms.",
-                         R"(arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1")", 30,
-                         "sync=5ms clientTimeout=1s clientPatience=2s"}};
+    pictures.traffic = {
+        {"", "Each transaction writes two of 300 keys. A disk write takes 5 ms.",
+         R"(arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1" values=unique)", 30,
+         "sync=5ms clientTimeout=1s clientPatience=2s"}};
     pictures.meters = {
         {"in progress", "member=coordinator", "waiting", {"work", "votes", "preCommit", "rerun"}},
         {"waited for", "member=participant", "awaited", {"work", "votes", "preCommit"}}};

@@ -1,15 +1,11 @@
 #include "engine/scenario/parser/load.h"
 
 #include "engine/core/dice.h"
-#include "engine/node/releases.h"
-#include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/workload.h"
 
 #include <algorithm>
 #include <charconv>
-#include <fmt/format.h>
-#include <functional>
 #include <optional>
 
 namespace lightcone::scenario::parser {
@@ -26,7 +22,7 @@ struct LoadModel
     std::optional<sim::LatencyModel> think{};
     Duration duration{}; ///< zero: until `load stop`
     node::WorkloadPlan workload{};
-    bool keepsValues = false; ///< values=written
+    std::optional<node::KeptContents> kept{}; ///< `values=`, which overrides the mix
     std::uint64_t seed = 0; ///< seeds the load's random numbers, together with the run's seed
 };
 
@@ -49,18 +45,6 @@ struct LoadContext
     node::SetupPtr setup{}; ///< nullptr if unknown
 };
 
-/// Returns the request mix of a load without `mix=`. Up to release 0.7, a simulated load sent the
-/// sample of the first request even if the nodes refused it, and old runs keep that behaviour.
-Result<std::vector<node::RequestShare>> defaultMixOf(const LoadContext& context)
-{
-    const auto& card = context.protocol.card();
-    const bool isOld = context.clients && node::hasReleases(card) && !card.requests.empty()
-        && !node::hasChange(context.setup->parameters.find(node::releaseParameter)->asText(),
-                            "loadFollowsScript");
-    return isOld ? parseMix(card.requests.front().name, context.protocol, context.names)
-                 : plainMix(context.protocol, context.names, context.setup);
-}
-
 /// Reads the settings of one line. Errors are thrown; the caller catches them.
 class LoadSettingsReader
 {
@@ -75,7 +59,7 @@ public:
         }
         checkConsistency();
         if (m_model.workload.mix.empty()) {
-            auto mix = defaultMixOf(context);
+            auto mix = plainMix(context.protocol, context.names, context.setup);
             if (!mix) {
                 throw mix.error();
             }
@@ -90,7 +74,9 @@ public:
         auto plan = m_model.workload;
         plan.dice = dice;
         plan.keyPrefix = keyPrefix;
-        plan.length = m_model.keepsValues ? std::string::npos : plan.length;
+        for (auto& share : plan.mix) {
+            share.kept = m_model.kept.value_or(share.kept);
+        }
         auto made = node::Workload::make(m_context.protocol, std::move(plan));
         if (!made) {
             throw made.error();
@@ -204,10 +190,11 @@ private:
                                       std::string("a number of keys from 1 to 1000000000")
                                           + (m_context.clients ? ", or written" : ""));
         } else if (setting.key == "values") {
-            m_model.keepsValues = setting.value == "written" && m_context.clients;
-            if (!m_model.keepsValues && setting.value != "unique") {
-                wrong(setting, m_context.clients ? "unique or written" : "unique");
+            if (setting.value != "unique" && setting.value != "written") {
+                wrong(setting, "unique or written");
             }
+            m_model.kept =
+                setting.value == "unique" ? node::KeptContents::None : node::KeptContents::All;
         } else if (setting.key == "length") {
             workload.length = number<std::size_t>(setting, 0, 1U << 20,
                                                   "a number of characters from 0 to 1048576");
@@ -231,7 +218,7 @@ private:
         if (!m_model.open && m_model.arrivals) {
             throw failAt(positionOf("arrivals"), "arrivals= requires loop=open");
         }
-        if (m_model.keepsValues && m_model.workload.length > 0) {
+        if (m_model.kept == node::KeptContents::All && m_model.workload.length > 0) {
             throw failAt(positionOf("length"), "length= requires values=unique");
         }
     }
@@ -285,51 +272,7 @@ node::LoadPlan real(const LoadSettingsReader& reader, const std::string& keyPref
     return load;
 }
 
-/// Returns true if two requests differ in an integer field. Both must come from the same sample.
-bool differInAnAmount(const describe::Value& a, const describe::Value& b)
-{
-    if (a.kind() == describe::ShapeKind::Int || a.kind() == describe::ShapeKind::UInt) {
-        return a != b;
-    }
-    return !std::ranges::equal(a.children(), b.children(), std::not_fn(differInAnAmount));
-}
-
-/// Returns true if a load replaces a whole number that is not a key.
-bool replacesAnAmount(const node::Protocol& protocol, const describe::Value& sample)
-{
-    const auto workload = node::Workload::make(protocol, {.mix = {{sample}}, .keys = 0});
-    return workload
-        && differInAnAmount((*workload)->body(0)->describe(), (*workload)->body(1)->describe());
-}
-
 } // namespace
-
-std::string replacedAmountWarning(const Act& act, const Plan& plan)
-{
-    const auto* load = std::get_if<Load>(&act);
-    // No warning is needed if the line sets `values` or a number of keys. The author then evidently
-    // means the requests as templates.
-    const auto isDecided = [](const Setting& each) {
-        return each.key == "values" || (each.key == "keys" && each.value != "written");
-    };
-    if (load == nullptr || plan.protocol == nullptr
-        || std::ranges::any_of(load->settings, isDecided)) {
-        return {};
-    }
-    const auto mix = std::ranges::find(load->settings, "mix", &Setting::key);
-    if (mix == load->settings.end()) {
-        return {};
-    }
-    for (const auto words : writtenRequestsIn(mix->value)) {
-        const auto request = requestOf(SourceText{std::string(words)}, plan);
-        if (request && replacesAnAmount(*plan.protocol, (*request)->describe())) {
-            return fmt::format("the load replaces the amounts in '{}' by 1, 2, 3, …: add "
-                               "values=written to keep them, or values=unique to confirm this",
-                               words);
-        }
-    }
-    return {};
-}
 
 Result<sim::Action> loadOf(const Load& load, const Plan& plan)
 {

@@ -18,10 +18,6 @@ struct Plan;
 /// Dice to choose request kinds and keys. An error names the setting and the expected value.
 Result<sim::Action> loadOf(const Load&, const Plan&);
 
-/// Returns a warning if the act is a load that replaces an amount that its author wrote, as in
-/// `mix="{transfer a b 5}"`. Otherwise returns an empty string.
-std::string replacedAmountWarning(const Act&, const Plan&);
-
 /// Parses the settings of a load on real nodes. Without a rate, each client sends as soon as
 /// it gets a response. Text keys begin with `keyPrefix`. An error has no source position. `setup`
 /// is nullptr if the cluster's parameters are unknown, as they are to a client.

@@ -7,7 +7,6 @@
 #include "engine/node/loss.h"
 #include "engine/node/parameters.h"
 #include "engine/scenario/parser/binding.h"
-#include "engine/scenario/parser/load.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/real_systems.h"
@@ -391,9 +390,6 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             planned.repair = std::move(*repair);
         }
         planned.warning = punctuationWarning(*act, plan);
-        if (planned.warning.empty()) {
-            planned.warning = replacedAmountWarning(*act, plan);
-        }
     } else if (const auto* until = std::get_if<Until>(&statement)) {
         if (until->query) {
             auto query = readQuery(*until->query, plan);

@@ -97,7 +97,9 @@ Result<node::RequestShare> readShare(std::string_view part, const node::Protocol
     if (!sample) {
         return sample.error();
     }
-    return node::RequestShare{std::move(*sample), weight};
+    return node::RequestShare{std::move(*sample), weight,
+                              what.starts_with('{') ? node::KeptContents::Amounts
+                                                    : node::KeptContents::None};
 }
 
 /// Returns true if no newly booted member refuses the request.
@@ -164,7 +166,11 @@ Result<std::vector<node::RequestShare>> plainMix(const node::Protocol& protocol,
     if (std::ranges::contains(card.pictures.examples, first.name, &node::WordsCard::words)) {
         const auto sample = requestOf(SourceText{first.sample}, protocol, names);
         if (!sample || !setup || !isAccepted(**sample, protocol, setup)) {
-            return parseMix("{" + first.name + "}", protocol, names);
+            auto bare = sampleOf(first.name, protocol, names);
+            if (!bare) {
+                return bare.error();
+            }
+            return std::vector{node::RequestShare{std::move(*bare)}};
         }
     }
     return parseMix(first.name, protocol, names);

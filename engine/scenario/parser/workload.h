@@ -12,8 +12,8 @@
 namespace lightcone::scenario::parser {
 
 /// Parses a request mix such as "put:1 get:3", separated by blanks or commas. A request's name
-/// stands for the card's sample; braces enclose a full request: "{cas x 1 2}:1". The default weight
-/// is 1. An error has no source position.
+/// stands for the card's sample; braces enclose a full request: "{transfer a b 5}:1", whose amounts
+/// are kept. The default weight is 1. An error has no source position.
 Result<std::vector<node::RequestShare>> parseMix(std::string_view, const node::Protocol&,
                                                  const describe::NodeNames&);
 

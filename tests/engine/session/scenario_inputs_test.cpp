@@ -121,17 +121,17 @@ TEST(LetNames, MayBeSpelledLikeAField)
     passingRun(withHeir + "let term = leader\nexpect term.up\n");
 }
 
-TEST(WrittenAmounts, AreReportedOrKept)
+TEST(WrittenAmounts, AreKeptUnlessValuesAreUnique)
 {
     const std::string load =
         "cluster two_phase_commit clients=2 data=\"p1: stock=100; p2: orders=0\"\n"
         "load rate=10/s duration=450ms mix=\"{transact [take stock 2, add orders 1]}:1\" "
         "loop=open arrivals=even keys=written";
-    const std::string replaced = "\nrun 2s\nexpect p1.store.stock == 90\n";
-    EXPECT_THAT(warningsAfter(load + replaced), ElementsAre(HasSubstr("add values=written")));
-    EXPECT_THAT(warningsAfter(load + " values=unique" + replaced), IsEmpty());
-    EXPECT_THAT(warningsAfter(load + " values=written\nrun 2s\nexpect p1.store.stock == 92\n"),
-                IsEmpty());
+    const std::string kept = "\nrun 2s\nexpect p1.store.stock == 92 and p2.store.orders == 4\n";
+    EXPECT_THAT(warningsAfter(load + kept), IsEmpty());
+    passingRun(load + kept);
+    passingRun(load + " values=written" + kept);
+    passingRun(load + " values=unique\nrun 2s\nexpect p1.store.stock == 90\n");
     EXPECT_THAT(errorOf(load + " values=own"), HasSubstr("unique or written"));
     EXPECT_THAT(errorOf(load + " values=written length=9"), HasSubstr("requires values=unique"));
 }

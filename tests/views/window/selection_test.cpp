@@ -112,7 +112,7 @@ protected:
     }
 
     const std::string commits = R"(cluster two_phase_commit sync=5ms clientPatience=400ms clients=20
-load loop=open rate=40/s arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1"
+load loop=open rate=40/s arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1" values=unique
 at 1s crash p3
 at 1500ms restart p3
 run 1m

@@ -240,7 +240,7 @@ TEST(Episodes, ANodeInDoubtListsOnlyTheLocksThatStay)
         "cluster two_phase_commit seed=1 sync=5ms clientTimeout=1s clientPatience=2s cpuTime=10us "
         "nodeBandwidth=80MB/s clients=62\n"
         "load loop=open rate=30/s arrivals=even keys=300 "
-        "mix=\"{transact [write a 1, write b 1]}:1\"\n"
+        "mix=\"{transact [write a 1, write b 1]}:1\" values=unique\n"
         "at 3.35s crash tm1 for 2.35s\nat 3.95s cut tm1 p1\nat 6.572112311s heal tm1 p1\n"
         "at 8s stop\n");
     const Instant at(5175ms);

@@ -70,7 +70,7 @@ const std::string shards = " tokens=6 clients=42 clientTimeout=200ms clientPatie
                            "load loop=open rate=80/s arrivals=even keys=64 mix=\"put:1 get:1\"\n";
 const std::string commits =
     " sync=5ms clients=62 clientTimeout=1s clientPatience=2s\nload loop=open rate=30/s "
-    "arrivals=even keys=300 mix=\"{transact [write a 1, write b 1]}:1\"\n";
+    "arrivals=even keys=300 mix=\"{transact [write a 1, write b 1]}:1\" values=unique\n";
 const std::string trips =
     R"( clients=62 clientTimeout=2s clientPatience=10s script="service flights seats=900 )"
     "service cards balance=900000 service mail sent=0 saga trip(price=120) "

@@ -72,7 +72,6 @@ TEST(LoadLine, FollowsTheScriptOfSagas)
     EXPECT_EQ(defaultSagaOf(script("trip(price=1)")), "trip");
     EXPECT_EQ(defaultSagaOf(script("buy")), "") << "the script's first saga";
     EXPECT_EQ(defaultSagaOf(script("trip") + " mode=choreographed"), "") << "it has no price";
-    EXPECT_EQ(defaultSagaOf(script("buy") + " release=0.7"), "trip");
 }
 
 TEST(LoadLine, SaysWhatIsWrongAndWhere)
@@ -225,6 +224,24 @@ TEST(LiveLoad, IsAsFastAsAnswersComeByDefault)
     ASSERT_TRUE(thinking->think);
     auto dice = thinking->dice;
     EXPECT_EQ(thinking->think(dice), std::chrono::milliseconds(5));
+}
+
+TEST(LiveLoad, KeepsOnlyTheAmountsThatTheUserWrote)
+{
+    const auto amounts = [](const std::vector<Setting>& settings) {
+        const auto plan = liveLoad(settings, "two_phase_commit").value();
+        std::vector<std::int64_t> found;
+        for (const std::uint64_t number : {0U, 1U, 4999U}) {
+            found.push_back(plan.workload->body(number)->describe().held().find("amount")->asInt());
+        }
+        return found;
+    };
+    using testing::ElementsAre;
+    EXPECT_THAT(amounts({{"mix", "{transfer a b 7}"}}), ElementsAre(7, 7, 7));
+    EXPECT_THAT(amounts({{"mix", "{transfer a b 7}"}, {"values", "unique"}}),
+                ElementsAre(1, 2, 5000));
+    EXPECT_THAT(amounts({{"mix", "transfer"}}), ElementsAre(1, 2, 5000));
+    EXPECT_THAT(amounts({{"mix", "transfer"}, {"values", "written"}}), ElementsAre(10, 10, 10));
 }
 
 TEST(LiveLoad, SupportsEveryProtocol)

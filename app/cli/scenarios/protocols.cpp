@@ -47,7 +47,6 @@ json::object toJson(const node::ParameterCard& parameter)
         values.emplace_back(each.name);
     }
     row["values"] = std::move(values);
-    row["forOldSteps"] = parameter.forOldSteps;
     return row;
 }
 
@@ -123,9 +122,6 @@ void print(const node::Card& card)
               << '\n';
     std::cout << "  parameters\n";
     for (const auto& parameter : card.parameters) {
-        if (parameter.forOldSteps) {
-            continue;
-        }
         // The values of `mistake` are the injected bugs, which are listed separately.
         const auto values = parameter.name == "mistake" ? "" : node::valuesText(parameter);
         std::cout << "    " << parameter.name << '=' << describe::toText(parameter.byDefault)

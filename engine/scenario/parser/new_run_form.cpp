@@ -80,8 +80,7 @@ private:
     std::string checkedParameter(std::string name)
     {
         const auto found = std::ranges::find(m_card.parameters, name, &node::ParameterCard::name);
-        if (!m_error
-            && (found == m_card.parameters.end() || found->forOldSteps || name == "mistake")) {
+        if (!m_error && (found == m_card.parameters.end() || name == "mistake")) {
             m_error = Error{"expected a parameter of the protocol, found '" + name + "'"};
         }
         return name;

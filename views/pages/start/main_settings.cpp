@@ -86,7 +86,7 @@ ProtocolInfo protocolOfCard(const node::Card& card,
     constexpr std::size_t leadingParameters = 4; // a card lists the essential ones first
     ProtocolInfo made{q(card.id), q(card.title), {}, {}};
     for (const auto& parameter : card.parameters) {
-        if (parameter.name == "mistake" || parameter.forOldSteps) {
+        if (parameter.name == "mistake") {
             continue;
         }
         ProtocolSetting setting{q(parameter.name), q(parameter.text),

@@ -84,8 +84,8 @@ struct ProtocolInfo
     Duration startUp{}; ///< how long a run goes before manual stepping begins
 };
 
-/// Converts a card. Omits the settings that only restore the behaviour of earlier releases. The
-/// main form comes from `scenarios`/PROTOCOL/new_run.json, or else from the card.
+/// Converts a card. The main form comes from `scenarios`/PROTOCOL/new_run.json, or else from the
+/// card.
 ProtocolInfo protocolOfCard(const node::Card& card,
                             std::string (*valuesText)(const node::ParameterCard&),
                             const QString& scenarios);

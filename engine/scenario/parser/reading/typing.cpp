@@ -42,7 +42,7 @@ Candidates clusterCandidates(std::string_view protocol, std::string_view key)
         std::ranges::copy(known->card().parameters, std::back_inserter(settings));
     }
     for (const auto& each : settings) {
-        if (key.empty() && !each.forOldSteps) {
+        if (key.empty()) {
             words.insert(each.name + "=");
         } else if (each.name == key) {
             addEnumerators(each.byDefault.shape(), words);

@@ -4,6 +4,7 @@
 #include "app/cli/grammar/protected_files.h"
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/memory_guard.h"
+#include "app/common/option_style.h"
 #include "app/common/passwords.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/printable.h"
@@ -25,57 +26,18 @@ struct HelpShown
 {
 };
 
-/// Parses the arguments, and treats --duration as an alias of the subcommand's own flag `duration`.
-/// The alias is renamed before the parser sees it. As a separate option, it would make
-/// abbreviations such as `host --du` ambiguous.
-options::parsed_options parseArguments(options::command_line_parser& parser,
-                                       const std::string& duration)
+/// Gives the value of --duration to the subcommand's own option `name`, such as "time".
+void renameDuration(std::vector<options::option>& words, const std::string& name)
 {
-    const auto isDuration = [&](const std::string& word) {
-        return !duration.empty() && word.substr(0, word.find('=')) == "--duration";
-    };
-    parser.extra_parser([&](const std::string& word) {
-        const auto value =
-            word.substr(std::min(word.size(), std::string_view("--duration=").size()));
-        return std::pair(isDuration(word) ? duration : std::string(), value);
-    });
-    auto parsed = parser.run();
-    for (const auto& word : parsed.options) {
-        // An option that the extra parser has renamed is the only kind whose original tokens do not
-        // start with a flag.
-        const bool isRenamed = word.string_key == duration
-            && (word.original_tokens.empty() || !word.original_tokens.front().starts_with("--"));
-        if (const auto time =
-                isRenamed ? parseDuration(withoutPassword(word.value.front())) : Duration();
-            !time) {
-            refuse("--duration: " + time.error().message);
-        }
-    }
-    return parsed;
-}
-
-/// Expands each abbreviation of an option in `earlier` that also matches an option in `later`. So
-/// adding an option does not make an existing abbreviation ambiguous.
-Arguments withFullNames(Arguments arguments, const options::options_description& earlier,
-                        const options::options_description& later)
-{
-    for (auto word = arguments.begin(); word != arguments.end() && *word != "--"; ++word) {
-        if (!word->starts_with("--")) {
+    for (auto& word : words) {
+        if (word.string_key != "duration") {
             continue;
         }
-        const auto name = word->substr(2, word->find('=') - 2);
-        const auto isAbbreviated = [&](const auto& option) {
-            return option->long_name().starts_with(name) && option->long_name() != name;
-        };
-        const auto isFullName = [&](const auto& option) { return option->long_name() == name; };
-        if (std::ranges::any_of(later.options(), isAbbreviated)
-            && std::ranges::none_of(earlier.options(), isFullName)
-            && std::ranges::count_if(earlier.options(), isAbbreviated) == 1) {
-            word->replace(2, name.size(),
-                          (*std::ranges::find_if(earlier.options(), isAbbreviated))->long_name());
+        if (const auto time = parseDuration(withoutPassword(word.value.front())); !time) {
+            refuse("--duration: " + time.error().message);
         }
+        word.string_key = name;
     }
-    return arguments;
 }
 
 /// Refuses negative values for unsigned options, because Boost would read -1 as the type's maximum.
@@ -138,20 +100,25 @@ void Options::parse(const Arguments& arguments)
                                    [&](const Subcommand& known) { return known.name == m_verb; });
     const auto usage = " (usage: lightcone-cli " + std::string(verb->usage) + ")";
     const auto duration = otherNameOfDuration(m_verb);
-    options::options_description force;
+    if (!duration.empty()) {
+        add()("duration", options::value<std::string>(),
+              ("how long to run, such as 10s; same as --" + duration).c_str());
+    }
+    if (takesOutputFile(m_verb, m_named) || takesOutputFile(m_verb, m_positionalOptions)) {
+        add()("force", "let the output replace a log, a history, a scenario or a trace");
+    }
     Arguments outputs;
     try {
         options::options_description everything;
         everything.add(m_named).add(m_positionalOptions);
-        const auto words = withFullNames(arguments, everything, m_later);
-        everything.add(m_later);
-        if (takesOutputFile(m_verb, everything)) {
-            force.add_options()("force",
-                                "let the output replace a log, a history, a scenario or a trace");
+        auto parsed = options::command_line_parser(arguments)
+                          .options(everything)
+                          .positional(m_positions)
+                          .style(fullOptionNames)
+                          .run();
+        if (!duration.empty()) {
+            renameDuration(parsed.options, duration);
         }
-        options::command_line_parser parser(withFullNames(words, everything, force));
-        everything.add(force);
-        auto parsed = parseArguments(parser.options(everything).positional(m_positions), duration);
         const auto isHelp = [](const options::option& word) { return word.string_key == "help"; };
         if (std::ranges::none_of(parsed.options, isHelp)) {
             applyCommonForms(m_verb, parsed.options);
@@ -167,15 +134,6 @@ void Options::parse(const Arguments& arguments)
         refuse(error.what() + usage);
     }
     if (has("help")) {
-        for (const auto* later : {&m_later, &force}) {
-            for (const auto& option : later->options()) {
-                m_named.add(option);
-            }
-        }
-        if (!duration.empty()) {
-            add()("duration", options::value<std::string>(),
-                  ("how long to run, such as 10s; same as --" + duration).c_str());
-        }
         std::cout << "Usage: lightcone-cli " << verb->usage << "\n"
                   << verb->summary << "\n\nExample: lightcone-cli " << verb->example << "\n\n"
                   << m_named;

@@ -32,10 +32,6 @@ public:
 
     options::options_description_easy_init add() { return m_named.add_options(); }
 
-    /// Adds options that are newer than a release. An abbreviation that matches one of the older
-    /// options keeps meaning the older option.
-    options::options_description_easy_init addUnabbreviated() { return m_later.add_options(); }
-
     /// These declare the next positional argument, or a list of all remaining arguments.
     void addPositional(const std::string& name);
     void addPositionalList(const std::string& name);
@@ -86,7 +82,6 @@ public:
 private:
     std::string m_verb;
     options::options_description m_named{"Options"};
-    options::options_description m_later;
     options::options_description m_positionalOptions;
     options::positional_options_description m_positions;
     options::variables_map m_values;

@@ -563,7 +563,11 @@ options::variables_map readOptions(const Arguments& arguments,
     try {
         // Positional arguments are errors.
         const options::positional_options_description none;
-        auto parsed = options::command_line_parser(arguments).options(known).positional(none).run();
+        auto parsed = options::command_line_parser(arguments)
+                          .options(known)
+                          .positional(none)
+                          .style(fullOptionNames)
+                          .run();
         for (auto& option : parsed.options) {
             for (auto& value : option.value) {
                 value = needsWholeValue(option.string_key, value) ? value : withoutPassword(value);

@@ -13,9 +13,8 @@ namespace lightcone::cli {
 
 void ReportFile::addOption(Options& given)
 {
-    given.addUnabbreviated()(
-        "output,o", options::value<std::string>(),
-        "write to this file; .json implies --json, and operations also writes .csv");
+    given.add()("output,o", options::value<std::string>(),
+                "write to this file; .json implies --json, and operations also writes .csv");
 }
 
 ReportFile::ReportFile(Options& given, const Arguments& arguments, Table table)

@@ -37,8 +37,7 @@ real::logs::FollowPlan allowedFollowPlan(const std::string& file, const Options&
 
 void addFollowOptions(Options& given)
 {
-    given.addUnabbreviated()(
-        "logs", "follow logs: the arguments are files, folders, or - for standard input")(
+    given.add()("logs", "follow logs: the arguments are files, folders, or - for standard input")(
         "command", options::value<Arguments>(),
         "NODE=COMMAND: follow the command's output as the node's log")(
         "allow-program", "let a .follow file start its commands")(

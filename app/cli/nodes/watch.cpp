@@ -186,8 +186,7 @@ int watchCluster(const Arguments& arguments)
         "only",
         "poll only the given addresses, and not the other members that a real system reports");
     addFollowOptions(given);
-    given.addUnabbreviated()("record", text(),
-                             "on exit, write the retained events to a .lightcone file");
+    given.add()("record", text(), "on exit, write the retained events to a .lightcone file");
     given.addPositionalList("words");
     given.parse(arguments);
     const auto where = given.list("words");

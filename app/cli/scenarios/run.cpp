@@ -203,7 +203,7 @@ int run(const Arguments& arguments)
         "record", options::value<std::string>(), "write the trace to a .lightcone file")(
         "allow-program", "let a scenario start its program, or a real system")(
         "json", "print a JSON array with one object per scenario");
-    given.addUnabbreviated()("output,o", options::value<std::string>(), "the same as --record")(
+    given.add()("output,o", options::value<std::string>(), "the same as --record")(
         "nodes", options::value<std::string>(), "the same as --set nodes=N")(
         "duration", options::value<std::string>(),
         "continue after the last line until this time; a protocol name runs for 10s by default");

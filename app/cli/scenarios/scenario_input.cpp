@@ -47,9 +47,8 @@ void checkHasNoEnd(const std::string& text, const std::string& file)
 
 void addScenarioOptions(Options& given)
 {
-    given.addUnabbreviated()(
-        "set", options::value<Arguments>(),
-        "for a scenario: KEY=VALUE, a protocol parameter or a simulation setting")(
+    given.add()("set", options::value<Arguments>(),
+                "for a scenario: KEY=VALUE, a protocol parameter or a simulation setting")(
         "seed", options::value<std::uint64_t>(), "for a scenario: override its seed");
 }
 

@@ -52,7 +52,7 @@ void addExperimentOptions(Options& given)
     text("shard", "K/N: run only the Kth of N shards of the seeds");
     given.add()("merge", "merge the --json results of all shards, without running anything")(
         "json", "print JSON");
-    given.addUnabbreviated()("list", "list the experiments that come with Lightcone")(
+    given.add()("list", "list the experiments that come with Lightcone")(
         "details", "also print the statistics and the assumptions");
     given.addPositionalList("experiment");
 }

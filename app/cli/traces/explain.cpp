@@ -239,12 +239,11 @@ int explain(const Arguments& arguments)
                 "explain one request: its name (c2#4), the number of its event, or slowest");
     given.add()("all", "also print the events and the table of reruns of each incident");
     given.add()("no-reruns", "do not rerun a simulation to measure the impact of each fault");
-    given.addUnabbreviated()(
-        "from", options::value<std::string>(),
-        "only incidents and episodes that end at or after this time, such as 2s")(
+    given.add()("from", options::value<std::string>(),
+                "only incidents and episodes that end at or after this time, such as 2s")(
         "to", options::value<std::string>(),
         "only incidents and episodes that begin at or before this time");
-    given.addUnabbreviated()("until", options::value<std::string>(), "the same as --to");
+    given.add()("until", options::value<std::string>(), "the same as --to");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

@@ -18,8 +18,7 @@ int show(const Arguments& arguments)
                 "only events that match this query, such as kind == drop and to == n3")(
         "limit", options::value<std::uint64_t>(), "maximum number of events")(
         "json", "print the events in the JSON export format, one object per line");
-    given.addUnabbreviated()("node", options::value<std::string>(),
-                             "only the events of this node or client");
+    given.add()("node", options::value<std::string>(), "only the events of this node or client");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

@@ -323,7 +323,7 @@ int stats(const Arguments& arguments)
         "to", options::value<std::string>(), "count only what ended at or before this time")(
         "percentiles", "print the full latency distribution in HdrHistogram format")(
         "json", "print a JSON object");
-    given.addUnabbreviated()("until", options::value<std::string>(), "the same as --to");
+    given.add()("until", options::value<std::string>(), "the same as --to");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

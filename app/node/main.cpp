@@ -1,3 +1,4 @@
+#include "app/common/option_style.h"
 #include "app/common/printable_output.h"
 #include "app/common/version.h"
 #include "app/common/wrong_input.h"

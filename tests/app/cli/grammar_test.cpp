@@ -201,7 +201,8 @@ TEST_F(Grammar, EachVerbThatLooksIntoARunTakesSettingsAndAnOutput)
         testing::MatchesRegex("operation,wanted,[a-z,]+\nc1#1,[^\n]*,done,[0-9,]+put x=1\n"));
     expectSame(cli("compare election.scenario --set nodes=4"),
                "compare election.scenario election.scenario --right nodes=4");
-    expectSame(cli("operations a.lightcone --s latency"), "operations a.lightcone --sort latency");
+    EXPECT_EQ(cli("operations a.lightcone --sort latency").status, 0);
+    expectComplaint("operations a.lightcone --sor latency", "'--sor'");
 }
 
 TEST_F(Grammar, APartOfARunIsChosenByItsUsualWords)
@@ -301,7 +302,7 @@ TEST_F(Grammar, TimesHaveUnitsAndARunHasADuration)
     EXPECT_THAT(cli("find election.scenario --broken --threads 1 --duration 1ms").out,
                 HasSubstr("nothing found"));
     expectComplaint("host --workload echo --duration 1441m", "at most a day");
-    expectComplaint("host --workload echo --du x", "expected --duplicate");
+    EXPECT_EQ(cli("host --workload echo --duration 1s --time 2s --" + echo).status, 2);
     EXPECT_THAT(cli("challenge 1 --duration 50ms --" + echo).out,
                 HasSubstr("with modified settings"));
 }

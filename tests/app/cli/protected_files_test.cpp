@@ -153,14 +153,6 @@ TEST_F(ProtectedFiles, ForceReplacesAnyFileButAnInput)
     EXPECT_EQ(read("n2.log"), logOfNode("2"));
 }
 
-TEST_F(ProtectedFiles, ForceTakesNoAbbreviationFromAnotherOption)
-{
-    for (const std::string verb : {"import", "export --to csv", "stats"}) {
-        expectComplaint(verb + " n1.log --for prose", "expected a format");
-    }
-    EXPECT_THAT(cli("watch n1.log --for soon").err, HasSubstr("--for: expected a duration"));
-}
-
 // The output is named like a log, so only its content can show that it is none.
 TEST_F(ProtectedFiles, ASubcommandReplacesItsOwnReportsAndExports)
 {

@@ -57,6 +57,13 @@ void WatchedNodes::wipe(std::uint32_t number)
     m_disks[number - 1] = m_protocol.makeDisk();
 }
 
+void WatchedNodes::replace(std::uint32_t number)
+{
+    wipe(number);
+    m_replaced.emplace_back(number);
+    start(number);
+}
+
 void WatchedNodes::step(std::uint32_t number, const Deed& deed)
 {
     node::Effects effects;
@@ -71,8 +78,9 @@ void WatchedNodes::step(std::uint32_t number, const Deed& deed)
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         sights.push_back({m_setup->members[i].id, true, m_nodes[i].get(), m_disks[i].get()});
     }
-    const node::Observation seen{EventId(++m_events), m_now,    NodeId(number),
-                                 m_restarted,         &effects, sights};
+    node::Observation seen{EventId(++m_events), m_now,    NodeId(number),
+                           m_restarted,         &effects, sights};
+    seen.replaced = m_replaced;
     if (auto broken = m_invariant->observe(seen); broken && m_problem.empty()) {
         m_problem = *broken;
     }

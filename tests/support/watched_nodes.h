@@ -39,6 +39,9 @@ public:
     /// Erases the disk of a node.
     void wipe(std::uint32_t number);
 
+    /// Boots the node on an empty disk, as a replacement that has not caught up.
+    void replace(std::uint32_t number);
+
     /// While the disks are detached, writes do not reach them.
     void detachDisks(bool detached) { m_detached = detached; }
 
@@ -61,6 +64,7 @@ private:
     std::vector<std::unique_ptr<node::Node>> m_nodes;
     std::vector<std::unique_ptr<node::Disk>> m_disks;
     std::unique_ptr<node::Invariant> m_invariant;
+    std::vector<NodeId> m_replaced;
     std::string m_problem;
     Dice m_dice{1};
     Instant m_now{};

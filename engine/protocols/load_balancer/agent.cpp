@@ -54,7 +54,7 @@ void Agent::handleRequest(const Moment& moment, RequestId id, const Fetch& fetch
     // token.
     m_tokens = std::min<std::uint64_t>(m_tokens + paidInBy(parameters()), fullBudget(parameters()));
     auto timeLeft = parameters().deadline;
-    if (moment.deadline.at && handlesOverload()) {
+    if (moment.deadline.at) {
         timeLeft = std::min(timeLeft, moment.deadline.timeLeft(moment.now));
     }
     out.arm(Timer::Deadline, timeLeft, serial);
@@ -124,7 +124,7 @@ void Agent::lowerLimit()
 {
     if (m_openLimit > 0) {
         m_openLimit = (m_openLimit + 1) / 2;
-    } else if (handlesOverload() && m_open.size() > fewOpenRequests) {
+    } else if (m_open.size() > fewOpenRequests) {
         m_openLimit = m_open.size() / 2;
     }
 }
@@ -328,8 +328,7 @@ void Agent::onAttemptTimeout(const Moment& moment, std::uint64_t about, Out& out
         // The Cancel gets a deadline, so that an overloaded balancer may shed it. Otherwise that
         // balancer would spend all its time on Cancel messages for attempts that it has already
         // shed.
-        out.sendWithin(toleratesSlowNodes() ? parameters().timeout : Duration::zero(), balancer,
-                       Cancel{open.request, number});
+        out.sendWithin(parameters().timeout, balancer, Cancel{open.request, number});
     }
     onAttemptFailed(moment, serial, "no answer came in time", out);
 }

@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/load_balancer/load_balancer.h"
 #include "engine/protocols/load_balancer/pictures.h"
 
@@ -59,10 +58,6 @@ std::vector<node::ParameterCard> balancerCards()
                  "(peak-EWMA latency), load (backend load reports) or geography."},
         {.name = "weights",
          .text = "The weights of the backends, such as \"5 1 1\", each from 0 to 1000; empty: 1."},
-        {.name = "keepsTurns",
-         .text = "Whether roundRobin and smoothWeighted remember whose turn it is when other "
-                 "backends come and go. Otherwise a healthy backend can starve.",
-         .forOldSteps = true},
         {.name = "tolerance",
          .text = "With strategy performance or load: algorithms that ignore the cost exclude "
                  "backends that cost more than this many times the median.",
@@ -174,7 +169,6 @@ std::vector<node::ParameterCard> parameterCards()
     for (auto&& more : {balancerCards(), agentCards(), backendCards()}) {
         cards.insert(cards.end(), more.begin(), more.end());
     }
-    cards.push_back(node::releaseCard());
     cards.push_back(
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."});
     return cards;
@@ -285,6 +279,7 @@ node::Card LoadBalancer::card()
         {"degraded", "A backend that is slow, or fails requests."},
         {"full", "A backend whose queue is full."},
     };
+    card.behaviour = 6;
     card.layout = node::Layout::Tiers;
     card.variables = {
         {"algorithm", "algorithm", "p99"},

@@ -20,7 +20,7 @@ node::BoardCard queuesBoard()
              {"weightIf", "weights and algorithm!=random|roundRobin"},
              {"score", "turn.current.*"},
              {"scoreOfRequest", "1000000000000"},
-             {"scoreIf", "algorithm=smoothWeighted and balancers=1 and keepsTurns"},
+             {"scoreIf", "algorithm=smoothWeighted and balancers=1"},
              {"reported", "backends.*.report.waiting"},
              {"reported", "backends.*.report.running"},
              {"reportedIf", "strategy=load"},

@@ -82,12 +82,12 @@ const Candidate* find(CandidateView candidates, NodeId backend)
 
 } // namespace
 
-NodeId chooseSmoothWeighted(std::span<const Candidate> candidates, Turn& turn, CreditUnit credit)
+NodeId chooseSmoothWeighted(std::span<const Candidate> candidates, Turn& turn)
 {
     check(!candidates.empty(), "a backend to choose");
     constexpr std::int64_t oneRequest = 1'000'000'000'000;
     const auto total = static_cast<std::int64_t>(totalWeight(candidates));
-    const auto unit = credit == CreditUnit::Requests ? oneRequest / total : 1;
+    const auto unit = oneRequest / total;
     const auto* best = &candidates.front();
     for (const auto& each : candidates) {
         turn.current[each.backend] += each.weight * unit;

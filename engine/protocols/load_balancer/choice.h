@@ -32,16 +32,10 @@ struct HashingTables
 NodeId choose(Algorithm, std::span<const Candidate>, std::string_view key, Turn&,
               const HashingTables&, double boundFactor, Dice&, node::Marker* = nullptr);
 
-/// The unit of a backend's credit in smooth weighted round robin.
-enum class CreditUnit : std::uint8_t {
-    Weights, ///< as in nginx: a request costs the total weight of the candidates
-    /// A request always costs the same, so credit keeps its value when the candidates change.
-    Requests,
-};
-
-/// Chooses by nginx's smooth weighted round robin: weights 5, 1, 1 give a a b a c a a. Both credit
-/// units give the same choices while the candidates stay the same.
-NodeId chooseSmoothWeighted(std::span<const Candidate>, Turn&, CreditUnit = CreditUnit::Requests);
+/// Chooses by nginx's smooth weighted round robin: weights 5, 1, 1 give a a b a c a a. In nginx, a
+/// request costs the total weight of the candidates. Here it always costs the same, so credit keeps
+/// its value when the candidates change.
+NodeId chooseSmoothWeighted(std::span<const Candidate>, Turn&);
 
 /// Returns the max open requests that the candidate may have. The bound is the candidate's weighted
 /// share of all open requests, including the new one, times boundFactor, rounded up (Mirrokni,

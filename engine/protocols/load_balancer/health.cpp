@@ -75,8 +75,7 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
 void Health::recordLateProbe(const Moment& moment, NodeId backend, std::uint64_t round)
 {
     m_limits.recordLate(backend);
-    if (round >= firstProbeRound() && round < m_round
-        && node::hasChange(parameters().release, "limitsOnlyQueues")) {
+    if (round >= firstProbeRound() && round < m_round) {
         const auto rounds = static_cast<Duration::rep>(m_round - round);
         auto& longest = m_lateProbes[backend];
         longest = std::max(longest, rounds * parameters().probeEvery + (moment.now - m_probedAt));
@@ -153,7 +152,7 @@ void Health::handleReport(const Moment& moment, NodeId backend, const Report& re
 
 void Health::countServed(const Moment& moment, NodeId backend, const Report& report)
 {
-    if (handlesOverload() && parameters().ejectAfter != 0) {
+    if (parameters().ejectAfter != 0) {
         auto& throughput = m_throughputs[backend];
         throughput = {throughput.servedAt(moment.now, parameters()) + 1, moment.now,
                       report.waiting > 0};
@@ -286,9 +285,6 @@ void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
         return;
     }
     markShortage(out);
-    if (!parameters().keepsTurns) {
-        m_turn.current.clear();
-    }
     const auto name = m_topology.nameOf(backend);
     switch (upstream.standing) {
     case Standing::Up:
@@ -326,9 +322,6 @@ void Health::endSlowStarts(const Moment& moment, Out& out)
             upstream.startedSlowlyAt.reset();
             upstream.standing = Standing::Up;
             markShortage(out);
-            if (!parameters().keepsTurns) {
-                m_turn.current.clear();
-            }
         }
     }
 }

@@ -41,7 +41,6 @@ private:
     PerNode<Instant>& m_healthySince = m_node.m_silent;
     const Configuration& m_configuration = m_node.m_configuration;
     PerNode<Upstream>& m_backends = m_node.m_backends;
-    Turn& m_turn = m_node.m_turn;
     std::uint64_t& m_round = m_node.m_round;
     PerNode<Throughput>& m_throughputs = m_node.m_throughputs;
     kv::ConcurrencyLimits& m_limits = m_node.m_limits;

@@ -75,7 +75,6 @@ struct Parameters
     std::string weights{};
     std::string regions{};
     std::string distances{};
-    std::string release{};
     Duration latencyMemory = std::chrono::seconds(1);
     Duration timeout = std::chrono::milliseconds(300);
     Duration deadline = std::chrono::seconds(1);
@@ -116,7 +115,6 @@ struct Parameters
     Strategy strategy = Strategy::None;
     Reports reports = Reports::Responses;
     bool cancels = true;
-    bool keepsTurns = true;
     Service service = Service::Exponential;
     Mistake mistake = Mistake::None;
 };
@@ -127,8 +125,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        retryBudget, retryReserve, hedgeAfter, cancels, upstreamTimeout, maxInFlight,
                        probeEvery, unhealthyAfter, healthyAfter, ejectAfter, ejectFor, mostEjected,
                        slowStart, service, serviceTime, spread, slowShare, slowTimes, concurrency,
-                       queueLimit, warmUp, coldTimes, mistake, keepsTurns, forgiveEvery,
-                       passOnAfter, release))
+                       queueLimit, warmUp, coldTimes, mistake, forgiveEvery, passOnAfter))
 
 /// Parses one weight for each backend from a text such as "5 1 1". An empty text gives every
 /// backend weight 1. An error says what was expected.

@@ -51,13 +51,7 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
             out.applies("skipsCostly", all - list.size(), all);
         }
     }
-    if (algorithm == Algorithm::SmoothWeighted && !parameters().keepsTurns) {
-        const auto chosen = chooseSmoothWeighted(list, m_turn, CreditUnit::Weights);
-        out.applies("picksSmoothly", chosen, list.size());
-        return chosen;
-    }
-    if (algorithm == Algorithm::RoundRobin && parameters().strategy == Strategy::Geography
-        && parameters().keepsTurns) {
+    if (algorithm == Algorithm::RoundRobin && parameters().strategy == Strategy::Geography) {
         return pickInRegion(list, moment.dice, out);
     }
     HashingTables tables;
@@ -87,10 +81,6 @@ NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 /// `wholeRounds` rounds ago. With frequent restarts, the last backends would never get their turn.
 void Picker::restartRoundRobin()
 {
-    if (!parameters().keepsTurns) {
-        m_turn = {};
-        return;
-    }
     if (parameters().algorithm != Algorithm::RoundRobin) {
         return;
     }

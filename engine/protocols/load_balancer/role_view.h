@@ -1,6 +1,5 @@
 #pragma once
 
-#include "engine/node/releases.h"
 #include "engine/protocols/load_balancer/load_balancer.h"
 
 namespace lightcone::protocols::load_balancer {
@@ -24,19 +23,8 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
-    [[nodiscard]] bool handlesOverload() const
-    {
-        return node::recoversFromOverload(parameters().release);
-    }
-    [[nodiscard]] bool toleratesSlowNodes() const
-    {
-        return node::toleratesSlowNodes(parameters().release);
-    }
     /// Concurrency limits need active health checks, which raise them again.
-    [[nodiscard]] bool limitsBackends() const
-    {
-        return parameters().unhealthyAfter != 0 && toleratesSlowNodes();
-    }
+    [[nodiscard]] bool limitsBackends() const { return parameters().unhealthyAfter != 0; }
     [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] Tier tier() const { return m_node.tier(); }
 

@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/partitioning/partitioning.h"
 #include "engine/protocols/partitioning/pictures.h"
 
@@ -47,10 +46,6 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "concurrentMoves",
          .text = "The maximum number of shards that move at once.",
          .range = {1, 1000}},
-        {.name = "cancelsMoves",
-         .text = "Whether a move is cancelled when its shard gets a new destination before the "
-                 "handover. Otherwise a move to a dead node waits for that node.",
-         .forOldSteps = true},
         {.name = "silentAfter",
          .text = "The number of missed reports after which no shard moves to or from a node; 0 for "
                  "never.",
@@ -87,7 +82,6 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
-        node::releaseCard(),
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
@@ -204,6 +198,7 @@ node::Card Partitioning::card()
          "Stores shards, serves those that it owns, and hands them over when the map service "
          "orders a move."},
     };
+    card.behaviour = 9;
     card.layout = node::Layout::Tiers;
     card.variables = {
         {"strategy", "strategy", "messages"},

@@ -185,19 +185,16 @@ constexpr node::RuleRow changeRules[] = {
     {"cancelsMove", "A move is cancelled before the handover: keep the shard.",
      "Only the owner knows that the target cannot be serving yet.", "Lightcone's addition",
      "{node} keeps shard {message.shard}. {from} has cancelled the move, and the handover has not "
-     "begun.",
-     "cancelsMoves"},
+     "begun."},
     {"endsCancelled", "The owner has kept the shard: close the change, and notify the target.",
      "The shard is then free for another plan.", "Lightcone's addition",
-     "{node} closes the cancelled move of shard {1} to {2}. {from} has kept the shard.",
-     "cancelsMoves"},
+     "{node} closes the cancelled move of shard {1} to {2}. {from} has kept the shard."},
     {"checksIdleMove", "An incoming move has stopped: fetch the map.",
      "The move may be cancelled, and the notice may be lost.", "Lightcone's addition",
-     "{node} asks {from} for the map. No further chunk has arrived for a while.", "cancelsMoves"},
+     "{node} asks {from} for the map. No further chunk has arrived for a while."},
     {"discardsPieces", "The map no longer shows the incoming move: delete its chunks.",
      "The remaining chunks will never arrive.", "Lightcone's addition",
-     "{node} deletes its chunks of shard {1}. According to the map, that move is cancelled.",
-     "cancelsMoves"},
+     "{node} deletes its chunks of shard {1}. According to the map, that move is cancelled."},
 };
 
 constexpr node::RuleRow shapeRules[] = {

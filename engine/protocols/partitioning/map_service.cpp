@@ -356,8 +356,7 @@ void MapService::grantShard(const Place& place, NodeId lost, NodeId to, Out& out
 
 bool MapService::shouldCancel(const Change& move) const
 {
-    return parameters().cancelsMoves
-        && (m_directory.wishes.contains(move.shard) || planner().isSilent(move.to));
+    return m_directory.wishes.contains(move.shard) || planner().isSilent(move.to);
 }
 
 void MapService::endCancelledMove(const Moment& moment, const Change& move, Out& out)

@@ -105,7 +105,7 @@ BOOST_DESCRIBE_STRUCT(Migrate, (), (number, shard, to))
 /// One piece of a moving shard. The last piece hands the shard over.
 ///
 /// With attempt 0 the message is a probe: it has no content, and `piece` numbers the probes from 1.
-/// The target only acknowledges a probe. Nodes before release 0.6 ignore probes.
+/// The target only acknowledges a probe.
 struct Copy
 {
     Epoch number = 0;

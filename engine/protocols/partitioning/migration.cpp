@@ -15,8 +15,8 @@ namespace {
 /// frozen and handed over after these rounds.
 constexpr std::uint32_t maxCatchUpRounds = 4;
 
-/// A target that runs an earlier release ignores probes. So the piece itself is resent after this
-/// many unanswered probes, and again after 64, 128 and so on.
+/// If the target has responded to no probe, the piece itself is resent after this many probes, and
+/// again after 64, 128 and so on.
 constexpr std::uint64_t probesBeforeRepeat = 32;
 
 /// Estimates the size of the current piece.
@@ -113,7 +113,7 @@ void Migration::nextPiece(ShardId id, Out& out)
         going.cells = takeCells(going.rest, entries, parameters().chunk);
         // Even an empty shard first sends one piece and waits for the target's response. A handover
         // cannot be cancelled, so it must not begin before the target has responded.
-        if (going.cells.empty() && (going.piece > 0 || !parameters().cancelsMoves)) {
+        if (going.cells.empty() && going.piece > 0) {
             going.phase = Phase::CatchingUp;
         }
     }
@@ -164,7 +164,7 @@ void Migration::sendPiece(ShardId id, Out& out)
 void Migration::resendPiece(ShardId id, Out& out)
 {
     const auto going = m_outgoing.find(id);
-    if (going != m_outgoing.end() && handlesOverload()
+    if (going != m_outgoing.end()
         && pieceBytes(going->second, m_holdings.shards.at(id)) > kv::Feed::little) {
         auto& probes = m_probes[id];
         const auto unanswered = ++probes.sent - probes.beforeAnswer;
@@ -226,7 +226,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
         sendAdopted(from, piece.shard, piece.number, out);
         return;
     }
-    if (piece.attempt == 0 && handlesOverload()) {
+    if (piece.attempt == 0) {
         out.applies("answersProbe");
         out.send(from, Copied{piece.number, piece.shard, 0, piece.piece});
         return;
@@ -287,7 +287,7 @@ void Migration::onMessage(const Moment&, NodeId from, const Copied& answer, Out&
     auto& going = found->second;
     const bool isOfMove = going.to == from && going.number == answer.number;
     const bool fits = isOfMove && going.attempt == answer.attempt && going.piece == answer.piece;
-    if (isOfMove && answer.attempt == 0 && handlesOverload()) {
+    if (isOfMove && answer.attempt == 0) {
         onProbeResponse(answer, out);
     } else if (fits && going.phase != Phase::HandingOver) {
         if (const auto probes = m_probes.find(answer.shard); probes != m_probes.end()) {
@@ -375,7 +375,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
 void Migration::cancelMove(const Released& order, Out& out)
 {
     const auto found = m_holdings.shards.find(order.shard);
-    if (!parameters().cancelsMoves || found == m_holdings.shards.end()
+    if (found == m_holdings.shards.end()
         || order.number <= std::max(found->second.epoch, found->second.asked)) {
         out.ignoresBecause("the move is over already");
         return;
@@ -405,8 +405,7 @@ void Migration::cancelMove(const Released& order, Out& out)
 /// message can be lost, or arrive before a delayed piece of the move.
 void Migration::checkIdleMoves(Out& out)
 {
-    if (m_holdings.incoming.empty() || !parameters().cancelsMoves
-        || !node::hasChange(parameters().release, "checksIdleMoves")) {
+    if (m_holdings.incoming.empty()) {
         m_idleReports = 0;
     } else if (++m_idleReports > parameters().silentAfter) {
         m_idleReports = 0;

@@ -1,6 +1,5 @@
 #include "engine/protocols/partitioning/operator_handler.h"
 
-#include "engine/node/releases.h"
 #include "engine/protocols/partitioning/map_service.h"
 #include "engine/protocols/partitioning/rebalancer.h"
 
@@ -39,9 +38,7 @@ void OperatorHandler::commitAndReply(RequestId id, const Planned& planned, Out& 
 /// version 0, which no map has.
 void OperatorHandler::commitAndRefuse(RequestId id, std::string why, Out& out)
 {
-    if (node::hasChange(parameters().release, "storesRefusedOrders")) {
-        commit(Answer{id, Planned{}}, out);
-    }
+    commit(Answer{id, Planned{}}, out);
     out.refuse(id, std::move(why));
 }
 

@@ -58,16 +58,13 @@ struct Parameters
     Duration lease = std::chrono::milliseconds(0);
     double leaseDriftBound = 1.1;
     Mistake mistake = Mistake::None;
-    bool cancelsMoves = true;
     std::uint32_t silentAfter = 10;
     std::uint32_t loadMemory = 50;
-    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, spares, routers, slots, tokens, weights, bounds, groups,
                        chunk, concurrentMoves, splitKeys, splitLoad, mergeKeys, balance, retry,
-                       report, retention, lease, leaseDriftBound, mistake, cancelsMoves,
-                       silentAfter, loadMemory, release))
+                       report, retention, lease, leaseDriftBound, mistake, silentAfter, loadMemory))
 
 /// Returns true if keys are placed by their hash, so that the set of nodes determines the owners.
 constexpr bool isHashed(Strategy strategy)

@@ -61,7 +61,7 @@ void Rebalancer::startCooldown(const Moment& moment, ShardId shard)
 /// would mistake this for skew.
 void Rebalancer::suspendAverages(const Moment& moment)
 {
-    if (parameters().balance && node::toleratesSlowNodes(parameters().release)) {
+    if (parameters().balance) {
         m_averages.clear();
         m_balancedAt = moment.now + parameters().silentAfter * parameters().report + refillTime();
     }
@@ -71,9 +71,7 @@ void Rebalancer::suspendAverages(const Moment& moment)
 /// reports, random variation makes even a balanced load look skewed.
 Duration Rebalancer::refillTime() const
 {
-    return node::hasChange(parameters().release, "refillsAverages")
-        ? parameters().loadMemory * parameters().report
-        : Duration::zero();
+    return parameters().loadMemory * parameters().report;
 }
 
 void Rebalancer::addToAverage(const Moment& moment, const ShardLoad& load, Duration over)
@@ -82,7 +80,7 @@ void Rebalancer::addToAverage(const Moment& moment, const ShardLoad& load, Durat
     if (given.loadMemory == 0 || over <= Duration(0) || (!given.balance && given.splitLoad == 0)) {
         return;
     }
-    if (moment.now < m_balancedAt - refillTime() && node::toleratesSlowNodes(given.release)) {
+    if (moment.now < m_balancedAt - refillTime()) {
         return;
     }
     const auto kept = 1 - 1.0 / given.loadMemory;

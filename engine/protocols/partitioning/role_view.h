@@ -1,6 +1,5 @@
 #pragma once
 
-#include "engine/node/releases.h"
 #include "engine/protocols/partitioning/partitioning.h"
 
 namespace lightcone::protocols::partitioning {
@@ -21,10 +20,6 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
-    [[nodiscard]] bool handlesOverload() const
-    {
-        return node::recoversFromOverload(parameters().release);
-    }
     [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] NodeId mapService() const { return m_node.mapService(); }
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_node.nameOf(node); }

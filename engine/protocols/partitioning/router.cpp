@@ -40,8 +40,7 @@ void Router::start(const Moment& moment, Out& out)
 /// a link.
 bool Router::isOverloaded() const
 {
-    return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little)
-        && handlesOverload();
+    return !m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little;
 }
 
 void Router::requestMap(const Moment& moment, Out& out)
@@ -51,9 +50,7 @@ void Router::requestMap(const Moment& moment, Out& out)
         out.applies("sharesFetch");
         return;
     }
-    if (handlesOverload()) {
-        m_mapAskedAt = moment.now;
-    }
+    m_mapAskedAt = moment.now;
     out.send(mapService(), AskMap{m_version});
 }
 
@@ -63,7 +60,7 @@ Ask& Router::addPendingRequest(const Moment& moment, RequestId id)
     ask.number = ++m_asksBegun;
     ask.begun = moment.now;
     m_load = m_asks.size();
-    if (moment.deadline.at && handlesOverload()) {
+    if (moment.deadline.at) {
         m_deadlines[ask.number] = moment.deadline;
     }
     return ask;
@@ -191,10 +188,8 @@ void Router::sendGathers(const Moment& moment, RequestId id, Ask& ask, Out& out)
 
 void Router::send(const Moment& moment, const Ask& ask, NodeId owner, Message&& message, Out& out)
 {
-    if (handlesOverload()) {
-        const auto bytes = tryBytes + (ask.operation ? kv::bytesOf(*ask.operation) : 0);
-        m_repeats.send(ask.number, owner, moment.now, {m_asks.size(), bytes}, ask.tries > 0);
-    }
+    const auto bytes = tryBytes + (ask.operation ? kv::bytesOf(*ask.operation) : 0);
+    m_repeats.send(ask.number, owner, moment.now, {m_asks.size(), bytes}, ask.tries > 0);
     out.sendWithin(deadlineOf(ask).timeLeft(moment.now), owner, std::move(message));
 }
 
@@ -383,10 +378,8 @@ void Router::onMessage(const Moment& moment, NodeId from, const Moved& moved, Ou
 void Router::ignoreLate(NodeId from, std::size_t bytes, Out& out)
 {
     out.ignoresBecause("the request is over already");
-    if (handlesOverload()) {
-        out.applies("dropsLateAnswer");
-        m_repeats.hearDuplicate(from, bytes);
-    }
+    out.applies("dropsLateAnswer");
+    m_repeats.hearDuplicate(from, bytes);
 }
 
 void Router::recordFanOut(const Moment& moment, NodeId last, const Ask& ask)

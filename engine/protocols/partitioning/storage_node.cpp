@@ -47,7 +47,7 @@ void StorageNode::initStore(Out& out)
         m_round = m_holdings.attempts << roundBits;
         out.learns(subjects::lease(self()), "newLease");
     }
-    if (parameters().cancelsMoves && !m_holdings.incoming.empty()) {
+    if (!m_holdings.incoming.empty()) {
         // Fetch the map, because the incoming moves may have been cancelled while this node was
         // down.
         out.send(mapService(), AskMap{m_version});

@@ -46,15 +46,14 @@ bool Backup::staysOutOfChain(const Moment& moment) const
 /// behind a large batch, and the predecessor would be idle meanwhile.
 bool Backup::acknowledgesFirst(const Ship& ship) const
 {
-    return successor() && toleratesSlowNodes()
-        && kv::contentBytes(ship.entries, 0, ship.entries.size()) > kv::Feed::little;
+    return successor() && kv::contentBytes(ship.entries, 0, ship.entries.size()) > kv::Feed::little;
 }
 
 void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
     if (ship.view.epoch > m_epoch && ship.view.epoch >= m_promised) {
         Membership(m_node).installView(moment, ship.view, out);
-        m_untoldViews += isChain() && dropsDeaf() ? 1 : 0;
+        m_untoldViews += isChain() && dropsStalledMembers() ? 1 : 0;
     }
     if (!acceptsSender(from, ship.view, out)) {
         return;

@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/replication/pictures.h"
 #include "engine/protocols/replication/replication.h"
 
@@ -79,32 +78,6 @@ std::vector<node::ParameterCard> logParameterCards()
     };
 }
 
-std::vector<node::ParameterCard> viewParameterCards()
-{
-    return {
-        {.name = "admitsUnderLoad",
-         .text = "Whether a node is admitted when it is missing only the writes that are in flight "
-                 "to it. Otherwise a distant node stays out of the view while clients write.",
-         .forOldSteps = true},
-        {.name = "repeatsSeal",
-         .text = "Whether the monitor asks an unresponsive backup again before it chooses a "
-                 "primary. Otherwise one lost message can lose acknowledged writes.",
-         .forOldSteps = true},
-        {.name = "countsUnacknowledged",
-         .text = "Whether discarded writes also count as lost when they are known to be "
-                 "unacknowledged.",
-         .forOldSteps = true},
-        {.name = "dropsDeaf",
-         .text = "Whether a primary, head or tail that receives no messages from the monitor "
-                 "leaves the view. Otherwise a one-way cut stops the service.",
-         .forOldSteps = true},
-        {.name = "avoidsDeadViews",
-         .text = "Whether a view shrinks only to members that still report, and whether a last "
-                 "member that has lost data passes the view to replicas that have the data.",
-         .forOldSteps = true},
-    };
-}
-
 std::vector<node::ParameterCard> quorumParameterCards()
 {
     using namespace std::chrono_literals;
@@ -145,11 +118,6 @@ std::vector<node::ParameterCard> quorumParameterCards()
         {.name = "giveUpAfter",
          .text = "The timeout of an operation that gets too few responses (quorum).",
          .range = {1us, 24h}},
-        {.name = "retiresOldDisk",
-         .text = "Whether a replaced or restored node writes under a new name, and waits for the "
-                 "writes that its old disk acknowledged. Otherwise writes can be lost (quorum).",
-         .forOldSteps = true},
-        node::releaseCard(),
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
@@ -336,6 +304,7 @@ node::Card Replication::card()
         {"fenced", "A node whose lease has expired, so it must not serve requests."},
         {"replica", "A replica in a quorum store, which has no leader."},
     };
+    card.behaviour = 17;
     card.layout = node::Layout::Ring;
     card.variables = {
         {"acknowledge", "acknowledgement", "p50", {}, "parameters.strategy=primaryBackup"},
@@ -349,7 +318,7 @@ node::Card Replication::card()
         {"nodes", "number of nodes", "p50"},
         {"strategy", "strategy", "p50"},
     };
-    for (const auto& some : {logParameterCards(), viewParameterCards(), quorumParameterCards()}) {
+    for (const auto& some : {logParameterCards(), quorumParameterCards()}) {
         card.parameters.insert(card.parameters.end(), some.begin(), some.end());
     }
     card.requests = requestCards();

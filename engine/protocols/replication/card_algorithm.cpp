@@ -317,7 +317,7 @@ constexpr node::RuleRow viewRules[] = {
     {"repeatsSeal", "A backup has not responded to the seal: ask again.",
      "That backup may have the only copy of a committed write.", "Common practice",
      "{node} asks the backups again to seal their logs. Responses still missing: {1}.",
-     "strategy=primaryBackup and repeatsSeal"},
+     "strategy=primaryBackup"},
     {"renewsView", "A view change cannot complete: create a new view with the same members.",
      "Nodes that have prepared for the change wait for a new view.", "Lightcone's addition",
      "{node} keeps the same members in view {1}. The failover or admission in progress cannot "
@@ -334,7 +334,7 @@ constexpr node::RuleRow viewRules[] = {
      "That member probably receives no messages from the monitor.", "Lightcone's addition",
      "{node} stops renewing the lease of {1}. That node reports, but has not served for a long "
      "time, and another node could serve.",
-     "dropAfter and dropsDeaf"},
+     "dropAfter"},
     {"endsParting", "Withheld leases expire, or another member fails: re-evaluate the view.",
      "A second failure may have changed which nodes should stay.", "Lightcone's addition",
      "{node} stops waiting for leases to expire. They have expired, or another member has failed "
@@ -401,7 +401,7 @@ constexpr node::RuleRow rescueRules[] = {
     {"admitsHeirs", "The members have lost their data: readmit nodes that still have it.",
      "Otherwise the view would consist of empty disks.", "Lightcone's addition",
      "{node} readmits {message.view.members} to the view. {from} has lost its data.",
-     "strategy!=quorum and avoidsDeadViews"},
+     "strategy!=quorum"},
 };
 
 constexpr node::GroupRow ruleGroups[] = {

@@ -161,7 +161,7 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
     } else {
         out.applies("notesNoLease");
     }
-    if (lease.at && isChain() && toleratesSlowNodes()) {
+    if (lease.at && isChain()) {
         // A lease has arrived too late if it expires within one heartbeat, before the next report
         // can renew it.
         const bool isLate = moment.now + parameters().heartbeat > *lease.at + parameters().lease;

@@ -98,7 +98,7 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
     // Also echo the report's timestamp to a node that was removed for not hearing the monitor. This
     // grants no lease, because the node is not in the view. The node uses the echo to measure
     // whether leases would still arrive too late.
-    const bool echoes = !isMember(from) && m_barredUntil.contains(from) && toleratesSlowNodes();
+    const bool echoes = !isMember(from) && m_barredUntil.contains(from);
     out.send(from, Lease{view(), leased || echoes ? std::optional(alive.at) : std::nullopt});
     trackAvailability(moment, from, alive, out);
 }
@@ -163,9 +163,7 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
         && moment.now - report->second.heardAt < parameters().suspectAfter) {
         out.applies("admits", admit.node, next.epoch);
         next.members.push_back(admit.node);
-        if (toleratesSlowNodes()) {
-            m_readmitted.insert(admit.node);
-        }
+        m_readmitted.insert(admit.node);
         out.ends(subject::lease(admit.node));
         out.infers(subject::lease(admit.node), "caughtUp");
     } else {
@@ -193,9 +191,8 @@ bool Monitor::isHandOver(NodeId from, const View& requested) const
         return node && node < monitor() && !isMember(node)
             && std::ranges::count(requested.members, node) == 1;
     };
-    return parameters().avoidsDeadViews && !m_watch->sealing && requested.epoch == m_epoch
-        && isMember(from) && !requested.members.empty()
-        && std::ranges::all_of(requested.members, isOutside);
+    return !m_watch->sealing && requested.epoch == m_epoch && isMember(from)
+        && !requested.members.empty() && std::ranges::all_of(requested.members, isOutside);
 }
 
 /// Handles a member that has lost its data: adds the replicas that it proposes as successors to the
@@ -278,7 +275,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     // may also have failed, too recently to be detected. A view of only failed nodes would exclude
     // replicas that have all data.
     const auto reports = [&](NodeId node) { return isReporting(moment, node); };
-    if (!parameters().avoidsDeadViews || std::ranges::any_of(there, reports)) {
+    if (std::ranges::any_of(there, reports)) {
         markGone(moment, out);
         for (const auto node : m_members) {
             if (hasFailed(moment, node) && !hasBug(Mistake::NoFencing)) {
@@ -326,7 +323,7 @@ void Monitor::continueSealing(const Moment& moment, Out& out)
     const auto& sealing = *m_watch->sealing;
     NodeSet silent;
     for (const auto node : sealing.asked) {
-        if (parameters().repeatsSeal && !sealing.answers.contains(node)) {
+        if (!sealing.answers.contains(node)) {
             silent.insert(node);
         }
     }
@@ -346,7 +343,7 @@ void Monitor::continueSealing(const Moment& moment, Out& out)
 void Monitor::learnUnacknowledged(const Token& longest, std::size_t answers)
 {
     const auto silent = m_members.size() - 1 - answers;
-    if (isSemiSync(parameters()) && !parameters().countsUnacknowledged && silent < parameters().k) {
+    if (isSemiSync(parameters()) && silent < parameters().k) {
         m_unacknowledged[m_epoch] = longest.epoch == m_epoch ? longest.index + 1 : 1;
     }
 }
@@ -451,7 +448,7 @@ bool Monitor::finishRemoval(const Moment& moment, Out& out)
 /// before `alive` replaces the node's previous report.
 void Monitor::trackIdleness(const Moment& moment, NodeId from, const Alive& alive)
 {
-    if (!dropsDeaf() || !isMember(from)) {
+    if (!dropsStalledMembers() || !isMember(from)) {
         return;
     }
     const auto& before = m_watch->reports[from];

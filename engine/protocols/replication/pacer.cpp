@@ -1,6 +1,5 @@
 #include "engine/protocols/replication/pacer.h"
 
-#include "engine/node/releases.h"
 #include "engine/protocols/replication/anti_entropy.h"
 #include "engine/protocols/replication/quorum_coordinator.h"
 
@@ -58,7 +57,7 @@ bool Pacer::hasWindowSpace(NodeId peer) const
 
 void Pacer::beginPacing(const Moment& moment, NodeId peer, Out& out)
 {
-    if (node::recoversFromOverload(parameters().release) && !isPaced(peer)) {
+    if (!isPaced(peer)) {
         m_paced[peer].fullAt = moment.now;
         m_overdue.erase(peer);
         out.applies("pacesReplica", peer);
@@ -76,10 +75,10 @@ void Pacer::beginPacingAll(const Moment& moment, Out& out)
 
 void Pacer::recordTimeout(NodeId peer, const Coordination& operation)
 {
-    if (!isPaced(peer) && node::recoversFromOverload(parameters().release)) {
+    if (!isPaced(peer)) {
         m_overdue[peer] += bytesOfKey(operation.key, operation.versions);
     }
-    if (!operation.answered && toleratesSlowNodes()) {
+    if (!operation.answered) {
         m_messageLimits.recordTimeout(peer, m_operations.size());
     }
 }
@@ -349,8 +348,8 @@ bool Pacer::hasWork(NodeId to, const PacedPeer& peer) const
 }
 
 /// Ends the pacing of each peer whose window has not been full for a long time, or that responds to
-/// no probe, and flushes the other peers. The second case covers a node of release 0.5 that is
-/// filling a new disk: it ignores probes, but still needs its Merkle leaves.
+/// no probe, and flushes the other peers. The second case drops the work that has been deferred for
+/// a peer that is down. Hinted handoff and anti-entropy repeat that work when the peer returns.
 void Pacer::reviewPacing(const Moment& moment, Out& out)
 {
     constexpr std::uint32_t maxProbes = 32;

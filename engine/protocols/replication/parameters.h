@@ -9,7 +9,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <string>
 #include <vector>
 
 namespace lightcone::protocols::replication {
@@ -96,21 +95,13 @@ struct Parameters
     Mistake mistake = Mistake::None;
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
-    bool admitsUnderLoad = true;
-    bool repeatsSeal = true;
-    bool countsUnacknowledged = false;
-    bool dropsDeaf = true;
-    bool avoidsDeadViews = true;
-    bool retiresOldDisk = true;
-    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, acknowledge, k, reads, guarantees, maxStaleness, heartbeat,
                        suspectAfter, lease, leaseDriftBound, window, maxBatch, snapshotThreshold,
                        snapshotChunk, n, r, w, versions, sloppy, readRepair, hintAfter, handoff,
                        antiEntropy, merkleDepth, giveUpAfter, mistake, fallBack, dropAfter,
-                       catchUpWindow, catchUpLog, admitsUnderLoad, repeatsSeal,
-                       countsUnacknowledged, dropsDeaf, avoidsDeadViews, retiresOldDisk, release))
+                       catchUpWindow, catchUpLog))
 
 /// Returns an error that describes the first parameter that is out of range.
 Result<void> validate(const Parameters&);

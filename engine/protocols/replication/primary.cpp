@@ -1,7 +1,6 @@
 #include "engine/protocols/replication/primary.h"
 
 #include "engine/kv/pace.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/replication/committer.h"
 #include "engine/protocols/replication/log_storage.h"
 #include "engine/protocols/replication/shipper.h"
@@ -33,8 +32,7 @@ void Primary::handleWrite(const Moment& moment, RequestId id, Command command, O
 /// backlog, the backlog would grow without bound.
 bool Primary::hasBacklog() const
 {
-    return node::recoversFromOverload(parameters().release)
-        && kv::contentBytes(m_log, m_commit + 1 - m_logStart, lastIndex() - m_commit)
+    return kv::contentBytes(m_log, m_commit + 1 - m_logStart, lastIndex() - m_commit)
         > kv::Feed::leastWindow;
 }
 
@@ -84,7 +82,7 @@ void Primary::takeOver(const Moment&, Out& out)
 void Primary::forgetPendingWrites(Out& out)
 {
     for (const auto& write : m_writes) {
-        if (isSemiSync(parameters()) && !parameters().countsUnacknowledged) {
+        if (isSemiSync(parameters())) {
             m_unacknowledged.emplace(epochAt(write.index), write.index);
         }
         out.infers(write.request, "viewChanged", subject::leader);

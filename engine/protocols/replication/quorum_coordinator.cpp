@@ -66,8 +66,7 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
     caller.sequence = operation.request.sequence;
     // A retried write resends the version of its first attempt, so it does not need the read phase.
     // Under overload, skip that phase, which leaves the whole timeout for the write phase.
-    const bool resumesWrite =
-        caller.written.request == operation.request && !m_paced.empty() && toleratesSlowNodes();
+    const bool resumesWrite = caller.written.request == operation.request && !m_paced.empty();
     forgetCallers();
     const auto number = std::max<std::uint64_t>(moment.dice.next(), 1);
     operation.begunAt = moment.now;
@@ -118,7 +117,7 @@ void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
 /// overload, where handling it would cost more than the operation itself.
 void QuorumCoordinator::armHintTimer(std::uint64_t number, Out& out) const
 {
-    if (parameters().sloppy || m_paced.empty() || !toleratesSlowNodes()) {
+    if (parameters().sloppy || m_paced.empty()) {
         out.arm(Timer::Hint, parameters().hintAfter, number);
     }
 }

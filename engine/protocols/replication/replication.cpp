@@ -1,6 +1,5 @@
 #include "engine/protocols/replication/replication.h"
 
-#include "engine/node/releases.h"
 #include "engine/protocols/replication/anti_entropy.h"
 #include "engine/protocols/replication/backup.h"
 #include "engine/protocols/replication/hinted_handoff.h"
@@ -167,10 +166,9 @@ bool Replication::containsToken(const Token& token) const
 
 bool Replication::mustForget(NodeId peer) const
 {
-    return node::hasChange(parameters().release, "forgetsLostCopies")
-        && std::ranges::any_of(m_operations, [&](const auto& each) {
-               return !each.second.answered && each.second.acks.contains(peer);
-           });
+    return std::ranges::any_of(m_operations, [&](const auto& each) {
+        return !each.second.answered && each.second.acks.contains(peer);
+    });
 }
 
 Siblings Replication::versionsOf(const std::string& key) const

@@ -46,7 +46,7 @@ const View* viewIn(const Message& message)
 std::vector<node::PayloadPtr> renaming(const Replication& machine, std::uint64_t disk)
 {
     const auto writer = writerOf(machine.self(), disk);
-    if (!machine.parameters().retiresOldDisk || writer == machine.writer()) {
+    if (writer == machine.writer()) {
         return {};
     }
     return {node::makePayloadOf<Write>(TakeView{View{0, {writer}}})};
@@ -63,14 +63,13 @@ std::uint64_t diskNumberAt(Duration declared)
 
 /// Returns true if twice giveUpAfter has passed since the boot, so that writes which counted the
 /// old disk are over. The time is measured by the number of Merkle comparisons that the node has
-/// started. A coordinator that does not learn of the new disk, such as one of release 0.5, counts
-/// the old disk's acknowledgement until the write times out. The write may reach the other replicas
+/// started. A coordinator that is cut off from the nodes that know of the new disk counts the
+/// old disk's acknowledgement until the write times out. The write may reach the other replicas
 /// only at that moment. The second giveUpAfter allows for their hashes to reach this node.
 bool hasOutlastedOldWrites(const Replication& machine)
 {
     const auto& settings = machine.parameters();
-    return !settings.retiresOldDisk
-        || settings.antiEntropy * static_cast<std::int64_t>(machine.compared())
+    return settings.antiEntropy * static_cast<std::int64_t>(machine.compared())
         >= 2 * settings.giveUpAfter;
 }
 
@@ -209,8 +208,7 @@ private:
         const View view{peers().of(monitor)->membersEpoch, peers().of(monitor)->members};
         if (!view.contains(machine.self())) {
             const auto isWhole = [&](NodeId member) { return peers().isWhole(member); };
-            if (m_arrival.restored && machine.parameters().avoidsDeadViews
-                && std::ranges::none_of(view.members, isWhole)) {
+            if (m_arrival.restored && std::ranges::none_of(view.members, isWhole)) {
                 // No member has all its data, so wait for the members. If this node's restored copy
                 // turns out to be the latest, the node is readmitted.
                 return {view.members};
@@ -234,11 +232,10 @@ private:
         const auto& settings = machine.parameters();
         if (view.members.size() > 1) {
             m_sharedView = view;
-        } else if (settings.avoidsDeadViews && isSemiSync(settings) && !settings.fallBack) {
+        } else if (isSemiSync(settings) && !settings.fallBack) {
             // A semiSync primary without backups cannot have acknowledged any write in this view.
             return openAtLatestLog(machine, view);
-        } else if (settings.avoidsDeadViews && m_sharedView
-                   && m_sharedView->epoch + 1 == view.epoch) {
+        } else if (m_sharedView && m_sharedView->epoch + 1 == view.epoch) {
             // The view shrank after the old disk was lost, so no node has served in this view.
             auto heirs = m_sharedView->members;
             std::erase(heirs, machine.self());
@@ -255,8 +252,7 @@ private:
         if (!isBest) {
             return {view.members, "another member of its view to take over"};
         }
-        m_isDone = !settings.avoidsDeadViews;
-        return m_isDone ? node::Opening{} : openAtLatestLog(machine, view);
+        return openAtLatestLog(machine, view);
     }
 
     /// Chooses the replica with the latest log to continue the service. No member has all its data,

@@ -101,7 +101,7 @@ bool LogRole::isAlmostCaughtUp(const Moment& moment, NodeId node, const Follower
     }
     const auto feed = feeds().to.find(node);
     const bool getsSnapshot = feed != feeds().to.end() && feed->second.snapshot;
-    return parameters().admitsUnderLoad && isResponsive(moment, follower) && follower.match != 0
+    return isResponsive(moment, follower) && follower.match != 0
         && follower.next > std::max(m_node.commitIndex(), readyAt()) && !getsSnapshot;
 }
 

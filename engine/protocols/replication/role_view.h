@@ -1,6 +1,5 @@
 #pragma once
 
-#include "engine/node/releases.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <boost/container/small_vector.hpp>
@@ -40,13 +39,9 @@ protected:
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
     [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] bool isChain() const { return parameters().strategy == Strategy::Chain; }
-    [[nodiscard]] bool dropsDeaf() const
+    [[nodiscard]] bool dropsStalledMembers() const
     {
-        return parameters().dropsDeaf && parameters().dropAfter != Duration::zero();
-    }
-    [[nodiscard]] bool toleratesSlowNodes() const
-    {
-        return node::toleratesSlowNodes(parameters().release);
+        return parameters().dropAfter != Duration::zero();
     }
     [[nodiscard]] NodeId monitor() const { return monitorOf(parameters()); }
     [[nodiscard]] std::vector<NodeId> allReplicas() const { return replicasOf(parameters()); }

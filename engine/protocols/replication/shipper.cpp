@@ -2,7 +2,6 @@
 
 #include "engine/kv/batch.h"
 #include "engine/kv/pace.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/replication/committer.h"
 #include "engine/protocols/replication/log_storage.h"
 #include "engine/protocols/replication/wait_marks.h"
@@ -134,7 +133,7 @@ void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out
     if (auto* feed = m_feeds.find(to); feed != nullptr && count != 0) {
         feed->send(moment.now, follower.next, bytes);
     }
-    if (count != 0 && toleratesSlowNodes()) {
+    if (count != 0) {
         auto& flow = m_flows[to];
         flow.send(moment.now, follower.next);
         if (flow.batching && !flow.batching->pace.timed) {
@@ -158,9 +157,6 @@ std::uint64_t Shipper::bytesInFlight(const Follower& follower) const
 
 void Shipper::updateFlow(const Moment& moment, NodeId from, const Follower& follower, Out& out)
 {
-    if (!toleratesSlowNodes()) {
-        return;
-    }
     auto& flow = m_flows[from];
     const bool wasBatching = flow.batching.has_value();
     flow.confirm(moment.now, parameters(), follower.match, follower.next);
@@ -219,7 +215,7 @@ void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Ou
                    > calmHeartbeats * parameters().heartbeat) {
         m_congestedAt.reset();
     }
-    if (m_congestedAt || holdsLease(moment) || !node::recoversFromOverload(parameters().release)) {
+    if (m_congestedAt || holdsLease(moment)) {
         return;
     }
     if (bytesInFlight(follower) > kv::Feed::leastWindow) {
@@ -278,9 +274,7 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
     auto& follower = found->second;
     follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, missing.at);
-    if (toleratesSlowNodes()) {
-        m_flows[from].recordGap(moment.now, parameters());
-    }
+    m_flows[from].recordGap(moment.now, parameters());
     if (missing.from == 1) {
         // The follower asks for the whole log, perhaps because an operator has replaced its disk.
         // Resetting `match` is always safe.

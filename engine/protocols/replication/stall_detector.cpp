@@ -49,7 +49,7 @@ bool StallDetector::mayStepDown() const
 /// the current view if no other view would help.
 std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
 {
-    if (parameters().dropAfter == Duration::zero() || !holdsLease(moment) || !isMember(self())) {
+    if (!dropsStalledMembers() || !holdsLease(moment) || !isMember(self())) {
         return std::nullopt;
     }
     auto requested = view();

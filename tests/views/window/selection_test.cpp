@@ -465,10 +465,6 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
         });
         // The balancer also has its weights and its strategy.
         EXPECT_THAT(fields - (protocol.id == "load_balancer" ? 2 : 0), testing::AnyOf(5, 6));
-        for (const auto* old : {"dropsDeaf", "countsOnce", "release"}) {
-            const auto& model = *dialog.settingsTable().model();
-            EXPECT_TRUE(model.match(model.index(0, 0), Qt::UserRole, old).isEmpty()) << old;
-        }
     }
     dialog.selectProtocol("two_phase_commit");
     auto& variant = *dialog.findChild<QComboBox*>("main.variant");

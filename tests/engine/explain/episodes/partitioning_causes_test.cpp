@@ -49,7 +49,7 @@ TEST(PartitioningCauses, ALeaseEndsWithoutTheMapService)
 
 TEST(PartitioningCauses, AFrozenShardWaitsForItsNewOwner)
 {
-    const auto run = partitionedRun("strategy=range cancelsMoves=false", 30,
+    const auto run = partitionedRun("strategy=range", 30,
                                     "request move 1 s2\n"
                                     "until msg is Copy and msg.last within 1s\n"
                                     "cut s1 s2\n"

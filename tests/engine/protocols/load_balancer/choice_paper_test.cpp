@@ -55,10 +55,13 @@ TEST(SmoothWeightedPaper, CurrentWeightsAreTheirs)
     Turn turn;
     const std::vector<std::vector<std::int64_t>> expected{
         {-2, 1, 1}, {-4, 2, 2}, {1, -4, 3}, {-1, -3, 4}, {4, -2, -2}, {2, -1, -1}, {0, 0, 0}};
+    std::int64_t perWeight = 0;
     for (const auto& current : expected) {
-        chooseSmoothWeighted(from, turn, CreditUnit::Weights);
+        chooseSmoothWeighted(from, turn);
+        perWeight = perWeight != 0 ? perWeight : turn.current[NodeId(2)];
+        ASSERT_GT(perWeight, 0);
         for (std::uint32_t i = 0; i < 3; ++i) {
-            EXPECT_EQ(turn.current[NodeId(i + 1)], current[i]);
+            EXPECT_EQ(turn.current[NodeId(i + 1)], current[i] * perWeight);
         }
     }
 }
@@ -67,10 +70,17 @@ TEST(SmoothWeightedPaper, CreditInRequestsGivesTheSameChoices)
 {
     const auto from = candidates({7, 3, 3, 1, 1000, 14});
     Turn ours;
-    Turn theirs;
+    std::vector<std::int64_t> theirs(from.size());
     for (int i = 0; i < 2100; ++i) {
+        std::int64_t total = 0;
+        for (std::size_t place = 0; place < from.size(); ++place) {
+            theirs[place] += from[place].weight;
+            total += from[place].weight;
+        }
+        const auto richest = std::ranges::max_element(theirs);
+        *richest -= total;
         ASSERT_EQ(chooseSmoothWeighted(from, ours),
-                  chooseSmoothWeighted(from, theirs, CreditUnit::Weights))
+                  from[static_cast<std::size_t>(richest - theirs.begin())].backend)
             << i;
     }
 }

@@ -26,7 +26,7 @@ expect a1.queue < 30 and lb1.ejections < 8
     const auto replies = balancedReplies(run);
     EXPECT_THAT(replies.failures, testing::IsEmpty());
     EXPECT_GT(replies.perSecond(6s, 16s), 0.9 * 280);
-    EXPECT_LT(balancedReplies("release=0.5 " + run).perSecond(6s, 16s), 0.5 * 280);
+    EXPECT_GT(replies.maxBacklog, 100U) << "the spike overloads the backends";
 }
 
 TEST(BalancerOverload, EndsWhenTwoBackendsAreBack)
@@ -43,7 +43,7 @@ at 20s stop
     const auto replies = balancedReplies(run);
     EXPECT_THAT(replies.failures, testing::IsEmpty());
     EXPECT_GT(replies.perSecond(15s, 20s), 0.9 * 240);
-    EXPECT_LT(balancedReplies("release=0.5 " + run).perSecond(15s, 20s), 0.9 * 240);
+    EXPECT_LT(replies.perSecond(7s, 10s), 0.9 * 240) << "two backends are too few";
 }
 
 TEST(BalancerOverload, ABackendThatIsSlowOrFarAwayIsStillEjected)
@@ -59,14 +59,16 @@ TEST(BalancerOverload, ABackendThatIsSlowOrFarAwayIsStillEjected)
 
 TEST(BalancerOverload, AnAgentStopsWhenItsClientHasLeft)
 {
-    const std::string run = R"(clientTimeout=100ms clientPatience=100ms
+    const std::string run = R"(
 crash lb1
 request fetch x
 run 500ms
 expect a1.queue == 0 and a1.retries == 0
 )";
-    EXPECT_THAT(balancedReplies(run).failures, testing::IsEmpty());
-    EXPECT_THAT(balancedReplies("release=0.5 " + run).failures, testing::SizeIs(1));
+    EXPECT_THAT(balancedReplies("clientTimeout=100ms clientPatience=100ms" + run).failures,
+                testing::IsEmpty());
+    EXPECT_THAT(balancedReplies("clientTimeout=1s clientPatience=1s" + run).failures,
+                testing::SizeIs(1));
 }
 
 } // namespace

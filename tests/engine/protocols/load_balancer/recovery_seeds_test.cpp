@@ -38,11 +38,15 @@ TEST(BalancerRecovery, Hedging)
 }
 
 // By default half of the backends stay, which is just enough for half of the capacity.
-TEST(BalancerRecovery, WithManyLongEjectionsNeedsTheNewSteps)
+TEST(BalancerRecovery, ASpikeEjectsNoBackendForLong)
 {
     auto plan = withSlowBackends("mostEjected=0.75 ejectFor=10s");
     EXPECT_THAT(test::failedRecoveries(plan, 1), testing::IsEmpty()) << "a spike of load";
-    plan.cluster += " release=0.5";
+}
+
+TEST(BalancerRecovery, FailsIfBackendsQueueWorkThatIsNeverWithdrawn)
+{
+    auto plan = test::crowded(withSlowBackends("cancels=false queueLimit=1000"));
     EXPECT_THAT(test::failedRecoveries(plan, 1), testing::SizeIs(1));
 }
 

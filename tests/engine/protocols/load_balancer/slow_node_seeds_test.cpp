@@ -58,7 +58,7 @@ at 12s stop
     };
     using std::chrono::seconds;
     EXPECT_GT(repliesWith("").perSecond(seconds(9), seconds(12)), 68);
-    EXPECT_LT(repliesWith("release=0.6").perSecond(seconds(9), seconds(12)), 50);
+    EXPECT_LT(repliesWith("unhealthyAfter=0").perSecond(seconds(9), seconds(12)), 50);
 }
 
 } // namespace

@@ -51,8 +51,8 @@ TEST(Turns, SmoothWeightedKeepsThemWhileABackendFlaps)
     EXPECT_NEAR(chosenBesideFlapping(parameters), 300.0 / 20 + 300.0 / 15, 2);
     parameters.slowStart = 50ms;
     EXPECT_NEAR(chosenBesideFlapping(parameters), 300.0 / 20 + 300.0 / 15, 2);
-    parameters.keepsTurns = false;
-    EXPECT_EQ(chosenBesideFlapping(parameters), 0);
+    parameters.unhealthyAfter = 0;
+    EXPECT_NEAR(chosenBesideFlapping(parameters), 600.0 / 20, 1) << "b3 stays up";
 }
 
 TEST(Turns, SmoothWeightedKeepsThemWhileWeightsChange)

@@ -152,23 +152,19 @@ TEST(CancelledMove, LeavesNoPiecesAtTheTarget)
 
 TEST(CancelledMove, LeavesNoPiecesIfTheTargetMissesTheNotice)
 {
-    for (const std::string release : {"", "0.7"}) {
-        auto parameters = twoRanges();
-        parameters.release = release;
-        Cluster cluster(parameters);
-        cluster.put("a", "1");
-        cluster.drop("Copied");
-        ASSERT_TRUE(cluster.done(Move{1, NodeId(second)}));
-        cluster.run(200ms);
-        cluster.drop("NewMap");
-        ASSERT_TRUE(cluster.done(Move{1, NodeId(first)}));
-        ASSERT_TRUE(cluster.settle());
-        cluster.run(100ms);
-        ASSERT_EQ(cluster.store(2).holdings().incoming.size(), 1U);
-        cluster.dropNoMore();
-        cluster.run(1500ms);
-        EXPECT_EQ(cluster.store(2).holdings().incoming.empty(), release.empty()) << release;
-    }
+    Cluster cluster(twoRanges());
+    cluster.put("a", "1");
+    cluster.drop("Copied");
+    ASSERT_TRUE(cluster.done(Move{1, NodeId(second)}));
+    cluster.run(200ms);
+    cluster.drop("NewMap");
+    ASSERT_TRUE(cluster.done(Move{1, NodeId(first)}));
+    ASSERT_TRUE(cluster.settle());
+    cluster.run(100ms);
+    ASSERT_EQ(cluster.store(2).holdings().incoming.size(), 1U);
+    cluster.dropNoMore();
+    cluster.run(1500ms);
+    EXPECT_TRUE(cluster.store(2).holdings().incoming.empty());
 }
 
 TEST(CancelledMove, IsNotBegunByALateOrderAfterACrash)
@@ -198,17 +194,6 @@ TEST(CancelledMove, AnOlderMapDiscardsNoPieces)
     target.receive(first, Copy{5, 1, "", "m", 1, 0, {{"a", "1"}}, false, {}});
     target.receive(mapService, NewMap{4, target.machine().placement().initialShardMap()});
     EXPECT_EQ(target.machine().holdings().incoming.size(), 1U);
-}
-
-TEST(CancelledMove, WaitsForTheDeadNodeWithoutCancelsMoves)
-{
-    auto parameters = twoRanges();
-    parameters.cancelsMoves = false;
-    Cluster cluster(parameters);
-    cluster.put("a", "1");
-    moveToDeadNode(cluster);
-    ASSERT_TRUE(cluster.done(Move{1, NodeId(first)}));
-    EXPECT_FALSE(cluster.settle());
 }
 
 } // namespace

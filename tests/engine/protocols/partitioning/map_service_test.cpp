@@ -160,17 +160,6 @@ TEST(Operator, ARefusalIsFinal)
     EXPECT_TRUE(map.answer<Planned>(map.ask(Drain{s4}, 1)));
 }
 
-TEST(Operator, AnEarlierReleaseForgetsARefusal)
-{
-    const NodeId s4(7);
-    auto parameters = twoRanges();
-    parameters.release = "0.7";
-    Process map(3, parameters);
-    const auto id = refusedDrain(map, s4);
-    map.askAgain(id, Drain{s4});
-    EXPECT_TRUE(map.answer<Planned>(id));
-}
-
 TEST(Operator, ImpossibleRequestsGetAReason)
 {
     Cluster cluster(twoRanges());

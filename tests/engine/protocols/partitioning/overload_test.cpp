@@ -94,17 +94,15 @@ TEST(NarrowMoves, ManyAnsweredProbesRepeatAPieceOnce)
     EXPECT_EQ(pieces, 1U);
 }
 
-TEST(NarrowMoves, ATargetOfAnEarlierReleaseIgnoresProbesAndGetsThePieceAgain)
+TEST(NarrowMoves, ATargetWhoseResponsesAreLostGetsThePieceRarely)
 {
     auto source = sendingLargePiece();
-    auto old = twoRanges();
-    old.release = "0.5";
-    Process target(second, old);
+    Process target(second, twoRanges());
     std::vector<int> confirmed;
     for (int i = 1; i <= 130; ++i) {
         source.fire(Timer::Resend, 1);
         target.receive(first, source.sentTo<Copy>(second).value());
-        if (target.sentTo<Copied>(first)) {
+        if (target.sentTo<Copied>(first).value().attempt != 0) {
             confirmed.push_back(i);
         }
     }

@@ -42,9 +42,9 @@ TEST(PartitioningRecovery, RangesThatSplitAndMove)
     test::expectRecovery(onLimitedLinks("strategy=range splitKeys=6 balance=true"));
 }
 
-TEST(PartitioningRecovery, FailsWithTheOldSteps)
+TEST(PartitioningRecovery, FailsIfRoutersRepeatRequestsAtOnce)
 {
-    EXPECT_FALSE(test::failedRecoveries(onLimitedLinks("strategy=range release=0.5"), 2).empty());
+    EXPECT_FALSE(test::failedRecoveries(onLimitedLinks("strategy=range retry=1ms"), 2).empty());
 }
 
 TEST(PartitioningRecovery, ManyClientsOnSlowProcessors)

@@ -54,7 +54,7 @@ expect map.version == 35
 )");
     };
     EXPECT_THAT(repliesWith("").failures, testing::IsEmpty());
-    EXPECT_THAT(repliesWith("release=0.6").failures, testing::SizeIs(1));
+    EXPECT_THAT(repliesWith("silentAfter=0").failures, testing::SizeIs(1));
 }
 
 TEST(PartitioningSlowNode, PausesMoveNoShard)
@@ -74,7 +74,7 @@ expect map.version == 35
             .failures;
     };
     EXPECT_THAT(failuresWith(""), testing::IsEmpty());
-    EXPECT_THAT(failuresWith("release=0.7"), testing::SizeIs(1));
+    EXPECT_THAT(failuresWith("silentAfter=0"), testing::SizeIs(1));
 }
 
 } // namespace

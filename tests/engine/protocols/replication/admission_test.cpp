@@ -69,15 +69,13 @@ std::vector<Parameters> waysToShipALog()
 
 TEST(Admission, ADistantNodeIsAdmittedWhileClientsWrite)
 {
-    for (auto parameters : waysToShipALog()) {
-        for (const auto admits : {true, false}) {
-            parameters.admitsUnderLoad = admits;
-            DistantReturn run(parameters);
-            EXPECT_EQ(run.cluster.until([&] { return run.isAdmitted(); }, 2s), admits)
-                << describe::toText(describe::toValue(parameters));
-            run.cluster.run(500ms);
-            EXPECT_EQ(run.cluster.problem(), "");
-        }
+    for (const auto& parameters : waysToShipALog()) {
+        SCOPED_TRACE(describe::toText(describe::toValue(parameters)));
+        DistantReturn run(parameters);
+        ASSERT_FALSE(run.isAdmitted());
+        EXPECT_TRUE(run.cluster.until([&] { return run.isAdmitted(); }, 2s));
+        run.cluster.run(500ms);
+        EXPECT_EQ(run.cluster.problem(), "");
     }
 }
 

@@ -28,16 +28,12 @@ TEST(Sealing, ALostOrLateMessageCostsNoWrite)
         {.action = Delay, .message = "Sealed", .from = NodeId(2), .delay = 400ms},
     };
     for (const auto& rule : rules) {
-        for (const auto repeats : {true, false}) {
-            auto parameters = primaryBackup(Acknowledge::SemiSync);
-            parameters.repeatsSeal = repeats;
-            Cluster cluster(parameters);
-            crashAfterOneCopy(cluster);
-            cluster.act(sim::AddRule{rule});
-            cluster.run(2s);
-            EXPECT_EQ(cluster.get("x"), repeats ? "2" : "none") << rule.message << rule.limit;
-            EXPECT_EQ(cluster.problem(), "");
-        }
+        Cluster cluster(primaryBackup(Acknowledge::SemiSync));
+        crashAfterOneCopy(cluster);
+        cluster.act(sim::AddRule{rule});
+        cluster.run(2s);
+        EXPECT_EQ(cluster.get("x"), "2") << rule.message << rule.limit;
+        EXPECT_EQ(cluster.problem(), "");
     }
 }
 
@@ -92,15 +88,6 @@ TEST(LostEntries, LeaveOutWhatWasCertainlyNeverAcknowledged)
 TEST(LostEntries, CountWhatAnAsynchronousPrimaryHasAccepted)
 {
     Cluster cluster(primaryBackup(Acknowledge::Async, 4));
-    ASSERT_TRUE(cluster.begin());
-    EXPECT_EQ(lostWithoutACopy(cluster, false), 1U);
-}
-
-TEST(LostEntries, CountAllDiscardedWritesOnRequest)
-{
-    auto parameters = primaryBackup(Acknowledge::SemiSync, 4);
-    parameters.countsUnacknowledged = true;
-    Cluster cluster(parameters);
     ASSERT_TRUE(cluster.begin());
     EXPECT_EQ(lostWithoutACopy(cluster, false), 1U);
 }

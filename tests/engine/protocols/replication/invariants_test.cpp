@@ -303,6 +303,26 @@ TEST(ReplicationInvariants, NothingIsDropped)
     EXPECT_EQ(watched.problem(), "n2 drops a version of x that nothing has replaced");
 }
 
+// The mock boots n1 on an empty disk without giving it a new writer name.
+TEST(ReplicationInvariants, AReplacedWriterMustNotKeepItsName)
+{
+    for (const bool isOverwritten : {false, true}) {
+        Watched watched("nothing is dropped", quorumOf(3));
+        Version version;
+        version.request = watched.ask(1, PutOver{"k", "a", {}});
+        version.dot = {NodeId(1), 1};
+        version.value = "a";
+        if (isOverwritten) {
+            version.context.add(std::exchange(version.dot, {NodeId(3), 1}));
+        }
+        watched.receive(2, 1, StoreVersions{7, "k", {version}, {}});
+        watched.replace(1);
+        EXPECT_EQ(watched.problem(), "");
+        watched.ask(1, PutOver{"k", "b", {}});
+        EXPECT_THAT(watched.problem(), testing::HasSubstr("uses number 1 for a second write of k"));
+    }
+}
+
 TEST(ReplicationInvariants, HintsComeHome)
 {
     auto parameters = quorumOf(5);

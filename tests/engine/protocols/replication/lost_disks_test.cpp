@@ -48,24 +48,6 @@ TEST(ReplacedWriter, RepeatsNoDotAndLeavesNoGap)
     EXPECT_EQ(cluster.problem(), "");
 }
 
-TEST(ReplacedWriter, BreaksAnInvariantIfItKeepsItsName)
-{
-    auto parameters = quorumOf(5);
-    parameters.retiresOldDisk = false;
-    const auto writer = nodeOnRing(parameters, 4);
-    for (const bool isOverwritten : {false, true}) {
-        Cluster cluster(parameters);
-        const auto context = putOverAt(cluster, writer, "a");
-        if (isOverwritten) {
-            putOverAt(cluster, nodeOnRing(parameters, 0), "a", context);
-        }
-        ASSERT_TRUE(replaceAndWait(cluster, writer));
-        cluster.ask(PutOver{"k", "b", {}}, writer);
-        cluster.run(100ms);
-        EXPECT_THAT(cluster.problem(), testing::HasSubstr("uses number 1 for a second write of k"));
-    }
-}
-
 TEST(ReplacedWriter, IsSafeFromADotThatOnlyAClientKnows)
 {
     Cluster cluster(quorumOf(3, 3, 1));
@@ -97,27 +79,30 @@ TEST(ReplacedWriter, IsSafeFromADotInAHint)
     EXPECT_EQ(cluster.get("k"), "a b");
 }
 
-// A coordinator of release 0.5 does not forget the old disk.
+// A write that is under way may count the old disk, so the replica stays out until such writes end.
 TEST(ReplacedKeeper, GetsAWriteThatCountsItsOldDisk)
 {
-    for (const bool retires : {false, true}) {
-        auto parameters = quorumOf(4);
-        parameters.antiEntropy = 20ms;
-        parameters.retiresOldDisk = retires;
-        parameters.release = "0.5";
-        const auto keeper = nodeOnRing(parameters, 0);
-        Cluster cluster(parameters);
-        cluster.drop("StoreVersions", 0, nodeOnRing(parameters, 1));
-        cluster.act(sim::AddRule{{.action = sim::RuleAction::Delay,
-                                  .message = "StoreVersions",
-                                  .to = NodeId(nodeOnRing(parameters, 2)),
-                                  .delay = 350ms}});
-        cluster.ask(PutOver{"k", "a", {}}, nodeOnRing(parameters, 3));
-        cluster.run(15ms);
-        ASSERT_TRUE(replaceAndWait(cluster, keeper));
-        ASSERT_EQ(cluster.answered().answer, node::Answer::Done);
-        EXPECT_EQ(cluster.versionsAt(keeper, "k").size(), retires ? 1U : 0U);
-    }
+    auto parameters = quorumOf(4);
+    parameters.antiEntropy = 20ms;
+    const auto keeper = nodeOnRing(parameters, 0);
+    const auto slow = nodeOnRing(parameters, 2);
+    const auto coordinator = nodeOnRing(parameters, 3);
+    Cluster cluster(parameters);
+    cluster.drop("StoreVersions", 0, nodeOnRing(parameters, 1));
+    cluster.act(sim::AddRule{{.action = sim::RuleAction::Delay,
+                              .message = "StoreVersions",
+                              .to = NodeId(slow),
+                              .delay = 350ms}});
+    cluster.ask(PutOver{"k", "a", {}}, coordinator);
+    cluster.run(15ms);
+    ASSERT_EQ(cluster.versionsAt(keeper, "k").size(), 1U);
+    cluster.act(sim::Cut{NodeId(keeper), NodeId(coordinator)});
+    cluster.act(sim::ReplaceDisk{NodeId(keeper)});
+    cluster.run(300ms);
+    EXPECT_TRUE(cluster.versionsAt(slow, "k").empty()) << "no source has the write yet";
+    EXPECT_TRUE(cluster.world().isRejoining(NodeId(keeper)));
+    ASSERT_TRUE(cluster.until([&] { return !cluster.world().isRejoining(NodeId(keeper)); }, 20s));
+    EXPECT_EQ(cluster.versionsAt(keeper, "k").size(), 1U);
 }
 
 /// From 1 s on, the monitor hears only this node. It would remove the others at 1.25 s.
@@ -174,16 +159,15 @@ TEST(LastMember, IsWaitedForIfItMayHaveServedAlone)
 
 TEST(LastMember, IsNotOneThatHasFallenSilent)
 {
-    for (const bool avoids : {false, true}) {
-        auto parameters = primaryBackup();
-        parameters.avoidsDeadViews = avoids;
-        Cluster cluster(parameters);
+    for (const auto crashAfter : {120ms, 300ms}) {
+        Cluster cluster(primaryBackup());
         leaveAlone(cluster, 1);
-        cluster.run(120ms);
+        cluster.run(crashAfter);
         cluster.crash(1);
         cluster.run(1s);
         cluster.heal();
-        EXPECT_EQ(cluster.get("k"), avoids ? "a" : "no answer");
+        EXPECT_EQ(cluster.get("k"), crashAfter == 120ms ? "a" : "no answer")
+            << "after 300 ms, the view has shrunk to n1";
     }
 }
 

@@ -70,7 +70,8 @@ TEST(ReplicationProgress, AChainWhereAnyLinkAnswersReads)
 TEST(ReplicationProgress, TheCheckFindsABackupThatIsNeverAdmitted)
 {
     for (const std::string strategy : {"primaryBackup", "chain"}) {
-        const auto plan = progressPlan("admitsUnderLoad=false strategy=" + strategy);
+        // A distant node never catches up at one write for each round trip.
+        const auto plan = progressPlan("window=1 strategy=" + strategy);
         EXPECT_THAT(test::findStall(plan, 30).value_or(""),
                     testing::HasSubstr("does not serve again"))
             << strategy;

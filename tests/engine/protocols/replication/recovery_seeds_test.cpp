@@ -77,9 +77,9 @@ TEST(ReplicationOverload, RecoversWithQuorumsWhoseLinksShareAQueue)
     test::expectRecovery(overloadPlan("strategy=quorum nodeBandwidth=150kB/s"));
 }
 
-TEST(ReplicationOverload, QuorumsRecoverOnlyWithTheNewSteps)
+TEST(ReplicationOverload, QuorumsDoNotRecoverIfTheyNeverNoticeALateResponse)
 {
-    EXPECT_THAT(test::failedRecoveries(overloadPlan("strategy=quorum release=0.5"), 2),
+    EXPECT_THAT(test::failedRecoveries(overloadPlan("strategy=quorum giveUpAfter=1m"), 2),
                 testing::Not(testing::IsEmpty()));
 }
 
@@ -99,15 +99,13 @@ TEST(ReplicationOverload, APrimaryWhoseOneQueueIsFullGoesOnServing)
     EXPECT_GT(worstSecondWith(""), 25); // The queue has room for 49.
     // With such patient clients the machine sheds no load, so only the protocol's pacing acts.
     EXPECT_GT(worstSecondWith("clientTimeout=1m seed=2"), 25);
-    EXPECT_LT(worstSecondWith("clientTimeout=1m seed=2 release=0.5"), 25);
+    EXPECT_LT(worstSecondWith("clientTimeout=1m seed=2 catchUpWindow=0"), 25);
 }
 
 TEST(ReplicationOverload, HintsDrainThroughANarrowLink)
 {
-    for (const std::string release : {"0.5", "0.6"}) {
-        const auto replies = test::usefulRepliesOf("cluster replication strategy=quorum nodes=4 "
-                                                   "sloppy=true clients=4 antiEntropy=1m release="
-                                                   + release + R"(
+    const auto replies = test::usefulRepliesOf(
+        R"(cluster replication strategy=quorum nodes=4 sloppy=true clients=4 antiEntropy=1m
 crash n3
 load rate=100/s mix="put:1" keys=500 length=200 duration=4s
 run 4.2s
@@ -116,11 +114,12 @@ link n2 n3 bandwidth=10kB/s
 link n4 n3 bandwidth=10kB/s
 load rate=10/s mix="put:1" keys=500 length=200
 restart n3
-run 15s
+run 2s
+expect sum(lagEntries) > 100
+run 13s
 expect sum(lagEntries) < 5
 )");
-        EXPECT_EQ(replies.failures.size(), release == "0.5" ? 1U : 0U) << release;
-    }
+    EXPECT_THAT(replies.failures, testing::IsEmpty());
 }
 
 TEST(ReplicationOverload, RecoversOnSlowProcessors)

@@ -38,7 +38,7 @@ at 2s disk n2 slow=400ms
 run 20s
 )";
     EXPECT_LT(totalOutageOf(slowRunOf(scenario)), 400ms);
-    EXPECT_GT(totalOutageOf(slowRunOf("release=0.6 " + scenario)), 10s);
+    EXPECT_GT(totalOutageOf(slowRunOf("suspectAfter=2s " + scenario)), 10s) << "it stays a member";
 }
 
 TEST(ReplicationSlowRun, AMemberThatLeavesTheViewCostsNoMoreThanItsCrash)
@@ -152,7 +152,7 @@ at 6s load loop=open rate=69/s mix=put:1 keys=500 length=1000
 at 26s stop
 )";
     EXPECT_LT(slowRunOf(scenario).lastBacklog, 16U);
-    EXPECT_GT(slowRunOf("release=0.6 " + scenario).lastBacklog, 500U);
+    EXPECT_GT(slowRunOf("catchUpWindow=0 " + scenario).lastBacklog, 500U);
 }
 
 } // namespace

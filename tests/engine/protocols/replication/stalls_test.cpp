@@ -282,7 +282,7 @@ TEST(CutLink, MayBeLeftAlone)
 
 TEST(Outages, AreCountedWhileTheyLast)
 {
-    Cluster cluster(Parameters{.dropsDeaf = false});
+    Cluster cluster(Parameters{.dropAfter = 0s});
     ASSERT_TRUE(cluster.begin());
     cluster.run(100ms);
     cutLink(cluster, cluster.monitor(), 1, Direction::OneWay);

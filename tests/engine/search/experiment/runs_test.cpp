@@ -329,17 +329,6 @@ TEST(Experiment, EachProtocolProposesValuesThatRun)
     }
 }
 
-TEST(Experiment, OffersNoSettingOfOldSteps)
-{
-    const auto design = designOfRun("cluster replication", {}).value();
-    std::map<std::string, bool> isOffered;
-    for (const auto& variable : variablesOf(design, *clusterOf(design).value())) {
-        isOffered[variable.card.name] = variable.isOffered;
-    }
-    EXPECT_TRUE(isOffered.at("nodes"));
-    EXPECT_FALSE(isOffered.at("dropsDeaf") || isOffered.at("release"));
-}
-
 TEST(Transfer, FaultsKeepTheirMeaning)
 {
     Clicked run("cluster raft seed=1\nload loop=open rate=50/s arrivals=even"); // n3 leads

@@ -169,6 +169,8 @@ struct LiveNode
     std::string whyNoFaults{}; ///< why faults cannot be injected; empty if they can
     std::string whyNoRequests{}; ///< why requests cannot be sent; empty if they can
     Duration clockOffset{}; ///< how far the node's clock is ahead of this machine's
+    /// For a member of a started system: the shell command that connects the system's own client.
+    std::string connectCommand{};
     friend bool operator==(const LiveNode&, const LiveNode&) = default;
 };
 

@@ -235,8 +235,8 @@ private:
     std::map<std::string, std::uint64_t> m_sent;
 };
 
-/// Expects that the follower catches up correctly, and that it does not with catchUpWindow=0, the
-/// behaviour of release 0.2.
+/// Expects that the follower catches up correctly, and that it does not with catchUpWindow=0, which
+/// disables flow control.
 template <class P>
 void expectOnlyAFeedCatchesUp(const AbsencePlan& plan, std::uint64_t newEpochs = 0)
 {

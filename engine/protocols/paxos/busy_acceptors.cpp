@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -25,7 +24,7 @@ constexpr int busyHeartbeats = 100;
 /// acceptor has acknowledged a heartbeat.
 void Paxos::updateBusy(const Moment& moment, NodeId acceptor, const Peer& peer)
 {
-    if (!node::toleratesSlowNodes(parameters().release) || parameters().catchUpWindow == 0) {
+    if (parameters().catchUpWindow == 0) {
         return;
     }
     // As in CoDel, only a lasting delay indicates a queue. A single late acknowledgement may be

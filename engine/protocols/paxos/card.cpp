@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 #include "engine/protocols/paxos/pictures.h"
 
@@ -90,7 +89,6 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "catchUpLog",
          .text = "How many bytes the log may grow while a snapshot is postponed for a node that is "
                  "catching up (at least twice the size of the store); 0 for no postponement."},
-        node::releaseCard(),
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
@@ -191,6 +189,7 @@ node::Card Paxos::card()
     card.id = "paxos";
     card.title = "Paxos";
     card.family = "Consensus";
+    card.behaviour = 13;
     card.summary = "Numbered proposals and intersecting quorums choose a value, or a log of "
                    "values, irrevocably.";
     card.sources = {

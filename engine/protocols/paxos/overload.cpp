@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -7,11 +6,6 @@
 // This file handles overload: it keeps proposals and promises from congesting a saturated link. The
 // papers do not cover overload.
 namespace lightcone::protocols::paxos {
-
-bool Paxos::handlesOverload() const
-{
-    return node::recoversFromOverload(parameters().release);
-}
 
 void Paxos::resetFlowControl()
 {
@@ -54,13 +48,8 @@ std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot
                 Accepted{m_ballot, begin, begin + length - 1, entries.slice(offset, length)});
         }
     };
-    if (!handlesOverload()) {
-        sendPart(0, entries.size());
-        return 0;
-    }
     auto pace = m_pace;
-    if (!learners.empty() && pace.maxBytes == kv::Feed::leastWindow
-        && node::toleratesSlowNodes(parameters().release)) {
+    if (!learners.empty() && pace.maxBytes == kv::Feed::leastWindow) {
         // The minimum part size is not based on a measurement of the link. Halve it, because each
         // part crosses the link twice: in the Accept and in the Accepted.
         pace.maxBytes /= 2;
@@ -86,7 +75,7 @@ Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
         bytes +=
             slot < upTo && isAwaitingAccepted(acceptor, slot, tally) ? bytesIn(*entryAt(slot)) : 0;
     }
-    if (bytes <= kv::Feed::little || !handlesOverload()) {
+    if (bytes <= kv::Feed::little) {
         m_overdue.erase(acceptor);
         return upTo;
     }
@@ -115,7 +104,7 @@ void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
     for (const auto& [acceptor, peer] : m_peers) {
         if (lagOf(peer) <= parameters().electionTimeoutHigh) {
             m_backlogs.erase(acceptor);
-        } else if (!tally.acceptors.contains(acceptor) && handlesOverload()) {
+        } else if (!tally.acceptors.contains(acceptor)) {
             m_backlogs[acceptor] += bytesIn(chosen);
         }
     }
@@ -155,7 +144,7 @@ bool Paxos::isPromiseInFlight(const Moment& moment, NodeId proposer, const Promi
 {
     if (kv::admitRepeat(m_backoffs, proposer, moment.now,
                         backedOffTimeout(parameters().electionTimeoutLow),
-                        handlesOverload() ? bytesIn(promise.entries) : 0)) {
+                        bytesIn(promise.entries))) {
         return false;
     }
     out.ignoresBecause("its answer is on the way");
@@ -183,7 +172,7 @@ void Paxos::backOffAfterLatePromise(const Moment& moment, const Promise& promise
 /// such ballot after the first, until there is a leader.
 void Paxos::countLargeBallot(std::uint64_t promisedBytes)
 {
-    if (promisedBytes > kv::Feed::little && handlesOverload()) {
+    if (promisedBytes > kv::Feed::little) {
         ++m_largeBallots;
     }
 }
@@ -193,7 +182,7 @@ void Paxos::countLargeBallot(std::uint64_t promisedBytes)
 /// ballots would pre-empt all other proposers forever.
 void Paxos::countLateResponse(Out& out)
 {
-    if (!isSingleDecree() && node::hasChange(parameters().release, "outwaitsPromises")) {
+    if (!isSingleDecree()) {
         out.applies("waitsLonger");
         m_largeBallots = std::max(m_largeBallots, 1U) + 1;
     }
@@ -203,14 +192,6 @@ Duration Paxos::backedOffTimeout(Duration timeout) const
 {
     constexpr std::uint32_t maxBallots = 4;
     return kv::backedOff(timeout, std::clamp(m_largeBallots, 1U, maxBallots) - 1);
-}
-
-/// Remembers the deadline of a command that waits for room in the window.
-void Paxos::watchDeadline(const Moment& moment, RequestId id)
-{
-    if (handlesOverload()) {
-        m_waiting.push_back({id, moment.deadline});
-    }
 }
 
 /// Drops the commands that wait for room in the window and whose deadline has passed.
@@ -258,8 +239,7 @@ kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& questi
     // Cap the feed's window while proposals are late. The feed's messages queue behind the
     // proposals, and the feed would mistake that delay for the link's round-trip time. Its messages
     // would then grow until each of them occupies the link for an election timeout.
-    if (m_pace.timed && moment.now - m_pace.timed->sentAt > parameters().electionTimeoutLow
-        && node::toleratesSlowNodes(parameters().release)) {
+    if (m_pace.timed && moment.now - m_pace.timed->sentAt > parameters().electionTimeoutLow) {
         feed->window = std::min(feed->window, m_pace.maxBytes);
     }
     return feed;

@@ -88,14 +88,13 @@ struct Parameters
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
     bool preVote = false;
-    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, nodes, proposers, acceptors, learners, quorums, q1, q2, columns,
                        learning, electionTimeoutLow, electionTimeoutHigh, heartbeat, retry, backOff,
                        mostBackOff, catchUp, reads, leaseDriftBound, window, maxBatch,
                        snapshotThreshold, snapshotChunk, mistake, catchUpWindow, catchUpLog,
-                       preVote, release))
+                       preVote))
 
 /// Parses a list of nodes such as "n1 n3 n4". An empty list means all nodes. The error names the
 /// parameter and the unknown word.

@@ -184,7 +184,6 @@ private:
     void resendInBatches(NodeId acceptor, Slot end, Out&) const;
 
     // overload.cpp
-    [[nodiscard]] bool handlesOverload() const;
     void resetFlowControl();
     void sendProposals(const Moment&, Slot first, const Slots& entries, NodeSet learners, Out&);
     std::uint64_t sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
@@ -200,7 +199,6 @@ private:
     void countLargeBallot(std::uint64_t promisedBytes);
     void countLateResponse(Out&);
     [[nodiscard]] Duration backedOffTimeout(Duration timeout) const;
-    void watchDeadline(const Moment&, RequestId);
     void dropExpiredRequests(const Moment&, Out&);
     [[nodiscard]] kv::Feed* feedFor(const Moment&, NodeId asker, const Learn&);
 

@@ -2,8 +2,7 @@
 
 // A higher ballot deposes even a healthy leader. So before it begins a ballot, a node can ask in a
 // pre-vote whether the acceptors have lost their leader too, as in Raft (Ongaro 2014, §9.6). The
-// papers on Paxos do not specify elections. Safety does not depend on the responses, and nodes of
-// release 0.2 always grant the pre-vote.
+// papers on Paxos do not specify elections. Safety does not depend on the responses.
 namespace lightcone::protocols::paxos {
 
 /// Begins a pre-vote or a ballot after an election timeout. A node that is catching up always

@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -139,8 +138,7 @@ bool Paxos::mustForget(NodeId acceptor) const
     const auto tally = isSingleDecree() ? m_tallies.find(1) : m_tallies.end();
     const bool counts = (m_role == Role::Preparing && m_votes.contains(acceptor))
         || (tally != m_tallies.end() && tally->second.acceptors.contains(acceptor));
-    return counts && !hasBug(Mistake::CountsLostVotes)
-        && node::hasChange(parameters().release, "forgetsLostPromises");
+    return counts && !hasBug(Mistake::CountsLostVotes);
 }
 
 /// Stops counting an acceptor whose disk was replaced, because the new disk has neither the promise

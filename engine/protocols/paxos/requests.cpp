@@ -53,7 +53,7 @@ void Paxos::submitCommand(const Moment& moment, RequestId id, Command command, O
         out.ends(id); // Clear the marks of an earlier attempt that this node may have redirected.
         proposePending(moment, out);
         if (!m_wants.empty() && m_wants.back().slot == 0) {
-            watchDeadline(moment, id);
+            m_waiting.push_back({id, moment.deadline});
             out.applies("waitsForWindow", m_chosenIndex + 1);
             out.waitsBehind(id, "window", subjectOf(m_nextSlot - 1));
         }

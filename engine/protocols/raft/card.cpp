@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/raft/pictures.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -73,14 +72,9 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "catchUpLog",
          .text = "How many bytes the log may grow while a snapshot is postponed for a node that is "
                  "catching up (at least twice the size of the store); 0 for no postponement."},
-        {.name = "checksNewMajority",
-         .text = "Whether a leader refuses a membership change if half of the new voters have not "
-                 "responded within the maximum election timeout.",
-         .forOldSteps = true},
         {.name = "logs",
          .text = "The initial logs, with each entry's term and optional write, such as \"n1: 1 1 "
                  "4:x=1; n2: 1\". By default, the logs are empty."},
-        node::releaseCard(),
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
@@ -203,6 +197,7 @@ node::Card Raft::card()
     card.id = "raft";
     card.title = "Raft";
     card.family = "Consensus";
+    card.behaviour = 11;
     card.summary = "A leader, elected by a majority, replicates a log of commands to all servers.";
     card.sources = {
         "Diego Ongaro, Consensus: Bridging Theory and Practice, Stanford University, 2014",

@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/raft/quorum.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -162,8 +161,7 @@ void Raft::suspectLeader(Out& out)
 
 bool Raft::mustForget(NodeId peer) const
 {
-    return m_role == Role::Candidate && m_votes.contains(peer) && !hasBug(Mistake::CountsLostVotes)
-        && node::hasChange(parameters().release, "forgetsLostVotes");
+    return m_role == Role::Candidate && m_votes.contains(peer) && !hasBug(Mistake::CountsLostVotes);
 }
 
 /// Stops counting the vote of a peer whose disk was replaced. The new disk has no record of this
@@ -363,8 +361,7 @@ bool Raft::isBoundByLease(const Moment& moment) const
 /// a leader, because a vote in that term can then elect nobody else.
 bool Raft::isBoundByEarlierLease(const Moment& moment) const
 {
-    return isBoundByLease(moment) && !m_leader && !hasBug(Mistake::LeaseGuardsOnlyHigherTerms)
-        && node::hasChange(parameters().release, "leaseGuardsOwnTerm");
+    return isBoundByLease(moment) && !m_leader && !hasBug(Mistake::LeaseGuardsOnlyHigherTerms);
 }
 
 bool Raft::isUpToDate(Term lastLogTerm, Index lastLogIndex) const

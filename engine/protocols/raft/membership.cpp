@@ -150,7 +150,7 @@ std::string Raft::whyNoMajority(const Moment& moment, const NodeSet& voters) con
             silent.insert(node);
         }
     }
-    if (!parameters().checksNewMajority || 2 * silent.size() < voters.size()) {
+    if (2 * silent.size() < voters.size()) {
         return {};
     }
     return fmt::format("the voters {} would have no majority, because no answer comes from {}",

@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/raft/raft.h"
 
 // This file handles overload. When the leader's link is saturated, the leader must not lose its
@@ -13,7 +12,7 @@ void Raft::sendBatch(const Moment& moment, std::span<const NodeId> followers, In
     const auto sendPart = [&](std::size_t offset, std::size_t length) {
         out.broadcast(followers, makeAppendEntries(next + offset, length), entrySendPolicy());
     };
-    if (!node::recoversFromOverload(parameters().release) || parameters().catchUpWindow == 0) {
+    if (parameters().catchUpWindow == 0) {
         sendPart(0, count);
         return;
     }
@@ -32,7 +31,7 @@ bool Raft::isInBacklog(const Moment& moment, NodeId client) const
     // The search below is too slow to run for every request, so it runs only when replication lags.
     const bool isLate = !m_feeds.to.empty()
         || (!m_rounds.empty() && moment.now - m_rounds.front().begun > parameters().heartbeat);
-    if (!isLate || !node::recoversFromOverload(parameters().release)) {
+    if (!isLate) {
         return false;
     }
     const auto first = m_commitIndex + 1 - m_logStart;

@@ -67,14 +67,12 @@ struct Parameters
     Mistake mistake = Mistake::None;
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
-    bool checksNewMajority = true;
-    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (nodes, spares, electionTimeoutLow, electionTimeoutHigh, heartbeat, preVote,
                        checkQuorum, readMode, leaseDriftBound, maxBatch, window, grouped,
                        thriftyDelay, snapshotThreshold, snapshotChunk, logs, mistake, catchUpWindow,
-                       catchUpLog, checksNewMajority, release))
+                       catchUpLog))
 
 /// Parses the parameter `logs`, which gives the nodes' initial logs: "n1: 1 1 4 4:x=1; n2: 1 1".
 /// Each word is one entry: `4` is a no-op of term 4, and `4:x=1` a put of that term. Fails if the

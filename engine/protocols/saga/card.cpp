@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/saga/pictures.h"
 #include "engine/protocols/saga/saga.h"
 
@@ -41,15 +40,6 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "versionFile",
          .text = "Whether services record the updates to a value and replay them in saga order, so "
                  "that restoring an old value does not lose another saga's change."},
-        {.name = "countsOnce",
-         .text = "Whether versionFile and commutative consider what a step has read. Otherwise a "
-                 "change can be lost or count twice.",
-         .forOldSteps = true},
-        {.name = "logsSettles",
-         .text = "Whether a retry of settle is recognised after a crash. Otherwise it can skip the "
-                 "compensation of another step.",
-         .forOldSteps = true},
-        node::releaseCard(),
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
@@ -174,6 +164,7 @@ node::Card Saga::card()
     card.id = "saga";
     card.title = "Saga";
     card.family = "Transactions";
+    card.behaviour = 4;
     card.summary = "A sequence of local transactions. If one fails, compensations undo the earlier "
                    "ones in reverse order.";
     card.sources = {

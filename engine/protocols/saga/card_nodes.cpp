@@ -53,8 +53,7 @@ void describeNodes(node::Pictures& pictures)
                         "member=service",
                         "awaited",
                         {"step", "retriableStep", "undo", "withdraw", "handOn", "undoHeard"}}};
-    // Offer this request only in simulations. A real node of an earlier release would handle it
-    // differently from the explorer that replays the node's steps.
+    // This request injects a failure, so it is not offered for real nodes.
     pictures.offers = {{"Fail the next step", "member=service and simulated", "cancel 0"}};
     pictures.evidence = {
         {"steps in order", "", {"Execute", "Done"}},

@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/saga/saga.h"
 
 #include <algorithm>
@@ -308,10 +307,8 @@ void Saga::sendEvents(const Moment& moment, const std::vector<Post>& posts, Out&
         std::visit([&](const auto& held) { out.send(post.to, held); }, post.event);
         markPost(post, isRestart, out);
         out.arm(Timer::Resend, parameters().timeout, post.number);
-        if (node::recoversFromOverload(parameters().release)) {
-            m_repeats.send(post.number, post.to, moment.now, {m_outbox.size()},
-                           isRestart || post.tries > 0);
-        }
+        m_repeats.send(post.number, post.to, moment.now, {m_outbox.size()},
+                       isRestart || post.tries > 0);
     }
 }
 

@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/saga/saga.h"
 
 #include <algorithm>
@@ -85,10 +84,8 @@ void Saga::awaitResponse(const Moment& moment, const Run& run, Out& out)
 {
     const auto& step = stepOf(run);
     out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
-    if (node::recoversFromOverload(parameters().release)) {
-        m_repeats.send(stepKey(run.saga), m_plan->nodeOf(step), moment.now, {unsettledRuns()},
-                       run.tries > run.failedTry + 1);
-    }
+    m_repeats.send(stepKey(run.saga), m_plan->nodeOf(step), moment.now, {unsettledRuns()},
+                   run.tries > run.failedTry + 1);
 }
 
 std::uint64_t Saga::unsettledRuns() const
@@ -178,11 +175,9 @@ void Saga::sendConfirms(const Moment& moment, const Run& run, Out& out, bool isR
         out.arm(Timer::Confirm, parameters().timeout, run.saga);
         return;
     }
-    if (node::recoversFromOverload(parameters().release)) {
-        const kv::Repeats::Load load{unsettledRuns()};
-        for (const auto service : run.unsettled) {
-            m_repeats.send(confirmKey(run.saga), service, moment.now, load, isRepeat);
-        }
+    const kv::Repeats::Load load{unsettledRuns()};
+    for (const auto service : run.unsettled) {
+        m_repeats.send(confirmKey(run.saga), service, moment.now, load, isRepeat);
     }
     out.applies("announcesSettled", run.saga);
     out.broadcast(run.unsettled, Confirm{run.saga, oldestUnfinished(), 0});

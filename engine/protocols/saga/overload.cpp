@@ -1,5 +1,4 @@
 #include "engine/kv/feed.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/saga/saga.h"
 
 // Overload handling: messages to a slow service are not repeated, and the number of open sagas is
@@ -12,7 +11,7 @@ namespace lightcone::protocols::saga {
 void Saga::recordDuplicate(NodeId service, Out& out)
 {
     const auto waiting = m_plan->isOrchestrated() ? unsettledRuns() : m_outbox.size();
-    if (waiting > 2 && node::toleratesSlowNodes(parameters().release)) {
+    if (waiting > 2) {
         if (!m_repeats.to.contains(service)) {
             out.applies("notesBusy");
         }
@@ -28,8 +27,7 @@ bool Saga::waitsForAbandoned(RequestId id, const SagaPlan& plan, Out& out) const
     constexpr std::uint64_t fewSagas = 16;
     for (const auto& run : m_runs) {
         if (run.request.client == id.client && run.isOpen() && run.state != SagaState::Parked
-            && run.type == plan.name && unsettledRuns() > fewSagas
-            && node::toleratesSlowNodes(parameters().release)) {
+            && run.type == plan.name && unsettledRuns() > fewSagas) {
             out.ignoresBecause("saga {} is still under way", run.saga);
             out.continuesAs(id, subjectOf(run.saga));
             return true;

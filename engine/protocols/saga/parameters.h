@@ -51,13 +51,10 @@ struct Parameters
     bool reread = false;
     bool versionFile = false;
     Mistake mistake = Mistake::None;
-    bool countsOnce = true;
-    bool logsSettles = true;
-    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, script, timeout, retries, backOff, mostBackOff, semanticLock,
-                       commutative, reread, versionFile, mistake, countsOnce, logsSettles, release))
+                       commutative, reread, versionFile, mistake))
 
 /// Fails with a one-sentence error about the first parameter that is out of range. An error in the
 /// script includes the column.

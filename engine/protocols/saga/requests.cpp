@@ -258,8 +258,7 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
     if (acceptedBefore(id, out)) {
         return;
     }
-    const bool logs = byHand && parameters().logsSettles;
-    if (logs && hasReceipt(*this, saga, id)) {
+    if (byHand && hasReceipt(*this, saga, id)) {
         out.applies("repeatsAnswer", saga);
         out.reply(id, Accepted{saga});
         return;
@@ -280,7 +279,7 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
         out.note("saga {} is taken up again", saga);
     }
     if (orchestrated) {
-        if (logs && canParkBefore(planOf(*run), run->at)) {
+        if (byHand && canParkBefore(planOf(*run), run->at)) {
             const Values receipt{{receiptName(id), std::to_string(id.sequence)}};
             appendToSagaLog(*run, StepLogged{saga, run->at, StepState::Parked, receipt},
                             node::Sync::Forced, out);
@@ -297,7 +296,7 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
     requested.type = parked->type;
     requested.values = parked->values;
     requested.tries = parked->tries;
-    if (logs && canParkBefore(*callOf(requested).plan, requested.step)) {
+    if (byHand && canParkBefore(*callOf(requested).plan, requested.step)) {
         requested.values[receiptName(id)] = std::to_string(id.sequence);
     }
     if (auto* known = findAttempt(saga, parked->step)) {

@@ -319,7 +319,6 @@ public:
             {"mode", describe::nameOf(parameters.mode)},
             {"script", origins, originsPart},
             {"commutative", fmt::to_string(parameters.commutative), {}, false},
-            {"countsOnce", fmt::to_string(parameters.countsOnce), {}, false},
             {"versionFile", fmt::to_string(parameters.versionFile), {}, false}};
         for (const auto& saga : plan.script.sagas) {
             addFixedParts(plan, saga, fixed);

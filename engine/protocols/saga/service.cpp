@@ -26,7 +26,7 @@ Verdict verdictOf(Outcome::Kind came)
 Countermeasures rulesOf(const Saga& service)
 {
     const auto& given = service.parameters();
-    return {given.commutative, given.reread, given.versionFile, given.countsOnce, &service.plan()};
+    return {given.commutative, given.reread, given.versionFile, &service.plan()};
 }
 
 } // namespace

@@ -181,8 +181,7 @@ std::optional<std::string> LocalTransactionExecutor::set(const Operation& operat
                                                          Amount requested)
 {
     const auto& key = keyOf(operation, m_values);
-    const auto basis = m_countermeasures.countsOnce
-            && (m_countermeasures.versionFile || m_countermeasures.commutative)
+    const auto basis = m_countermeasures.versionFile || m_countermeasures.commutative
         ? basisOf(*m_step.plan, m_step.step, operation, m_values)
         : std::nullopt;
     if (m_countermeasures.versionFile && m_step.undo) {
@@ -229,7 +228,7 @@ void LocalTransactionExecutor::setCommutatively(const std::string& key, Amount r
 /// setCommutatively() uses it to separate this saga's change from the changes of other sagas.
 void LocalTransactionExecutor::recordPriorValue(const Operation& operation)
 {
-    if (!m_countermeasures.commutative || !m_countermeasures.countsOnce) {
+    if (!m_countermeasures.commutative) {
         return;
     }
     const auto& key = keyOf(operation, m_values);

@@ -16,8 +16,7 @@ struct Countermeasures
     bool commutative = false;
     bool reread = false;
     bool versionFile = false;
-    bool countsOnce = false; ///< requires `plan` and ExecutingStep::plan
-    const Plan* plan = nullptr;
+    const Plan* plan = nullptr; ///< required for `versionFile`
 };
 
 /// Identifies the step whose action or compensation a LocalTransactionExecutor executes.
@@ -27,7 +26,7 @@ struct ExecutingStep
     std::uint32_t step = 0;
     StepKind kind = StepKind::Compensatable;
     bool undo = false;
-    const SagaPlan* plan = nullptr;
+    const SagaPlan* plan = nullptr; ///< required for `commutative` and `versionFile`
     node::Marker* marks = nullptr; ///< nullptr if no rules are to be marked
 };
 

@@ -54,7 +54,7 @@ Amount replayVersionFile(const Record& record)
 Record& LocalTransactionExecutor::openVersionFile(const std::string& key)
 {
     auto& number = at(key);
-    if (m_countermeasures.countsOnce && replayVersionFile(number.record) != number.value) {
+    if (replayVersionFile(number.record) != number.value) {
         number.record.file.clear(); // The number has changed while versionFile was off.
     }
     if (number.record.file.empty()) {
@@ -100,7 +100,7 @@ void LocalTransactionExecutor::rebase(const std::string& key, std::size_t place)
 {
     auto& record = at(key).record;
     auto value = valueBefore(record, place);
-    for (; m_countermeasures.countsOnce && place < record.file.size(); ++place) {
+    for (; place < record.file.size(); ++place) {
         auto& mark = record.file[place];
         const auto before = std::exchange(value, applyFileEntry(value, mark));
         if (mark.overwrites && !isReplacement(key, mark)) {
@@ -161,14 +161,14 @@ std::size_t LocalTransactionExecutor::addFileEntry(const std::string& key, bool 
     auto place = static_cast<std::size_t>(later - marks.begin());
     const bool cancels = m_step.undo
         && std::ranges::any_of(marks, [&](const Mark& mark) { return isOwnStep(mark); });
-    for (auto i = place; m_countermeasures.countsOnce && i < marks.size(); ++i) {
+    for (auto i = place; i < marks.size(); ++i) {
         place = mustFollow(key, marks[i], overwrites, cancels) ? i + 1 : place;
     }
     rebase(key, place);
     // An overwrite must come after any `take` that it would otherwise drive below zero. For
     // example, `set seats 0` cannot come before another saga's `take seats 1`.
     auto value = amount;
-    for (auto i = place; m_countermeasures.countsOnce && overwrites && i < marks.size(); ++i) {
+    for (auto i = place; overwrites && i < marks.size(); ++i) {
         value = applyFileEntry(value, marks[i]);
         if (value < 0 && marks[i].amount < 0 && hasRead(marks[i].saga, key, 0)) {
             place = i + 1;
@@ -227,7 +227,7 @@ void LocalTransactionExecutor::removeFileEntries(const std::string& key, Amount 
     const auto isOwn = [&](const Mark& mark) { return isOwnStep(mark); };
     const auto first =
         static_cast<std::size_t>(std::ranges::find_if(record.file, isOwn) - record.file.begin());
-    if (m_countermeasures.countsOnce && !restoresOldValue(key, requested, basis, first)) {
+    if (!restoresOldValue(key, requested, basis, first)) {
         rebase(key, first);
         addFileEntry(key, !basis, basis ? differenceOf(key, requested, *basis) : requested);
     } else if (first < record.file.size()) {

@@ -1,5 +1,4 @@
 #include "engine/node/guarantees.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/pictures.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
@@ -59,12 +58,6 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "logsAborts",
          .text = "Whether an abort is logged before it is reported to the client. Otherwise a "
                  "delayed duplicate of the request can commit after a crash."},
-        {.name = "checksGuesses",
-         .text =
-             "Whether heuristic needs the transaction's number while a heuristic decision from "
-             "before a restart is unresolved. Otherwise a retry can decide a second transaction.",
-         .forOldSteps = true},
-        node::releaseCard(),
         {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
@@ -147,6 +140,7 @@ node::Card TwoPhaseCommit::card()
     card.id = "two_phase_commit";
     card.title = "Two-phase commit";
     card.family = "Transactions";
+    card.behaviour = 8;
     card.summary = "A transaction commits on all participants or on none: the coordinator collects "
                    "their votes, then announces the decision.";
     card.sources = {

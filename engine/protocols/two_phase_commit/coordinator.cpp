@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <algorithm>
@@ -217,9 +216,6 @@ void TwoPhaseCommit::resendRequests(const Moment& moment, TransactionId id, Out&
 void TwoPhaseCommit::awaitResponses(const Moment& moment, TransactionId id, Out& out, bool isRepeat)
 {
     out.arm(Timer::Retry, parameters().retry, id);
-    if (!node::recoversFromOverload(parameters().release)) {
-        return;
-    }
     const auto& transaction = m_transactions.at(id);
     if (transaction.phase == Phase::Working) {
         const auto owner = m_placement->ownerOf(keyOf(transaction.operations[transaction.done]));

@@ -1,5 +1,4 @@
 #include "engine/kv/feed.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <algorithm>
@@ -31,7 +30,7 @@ std::uint64_t TwoPhaseCommit::undecidedAt(NodeId participant) const
 void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
 {
     const auto* transaction = findInPhase(id, {Phase::Working, Phase::Collecting});
-    if (transaction == nullptr || !node::toleratesSlowNodes(parameters().release)) {
+    if (transaction == nullptr) {
         return;
     }
     const bool isVoting = transaction->phase == Phase::Collecting;
@@ -50,9 +49,8 @@ void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
         const auto isEarlier = [&, participant = node](const auto& each) {
             return each.first != id && involves(each.second.operations, participant, *m_placement);
         };
-        if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U
-            && (!node::hasChange(parameters().release, "drainsDecisions")
-                || (isAbort && std::ranges::none_of(m_transactions, isEarlier)))) {
+        if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U && isAbort
+            && std::ranges::none_of(m_transactions, isEarlier)) {
             // The participant has already done the work, so its queue has drained. The vote is late
             // because the participant is distant, and no concurrency limit can fix that.
             m_limits.of.erase(node);

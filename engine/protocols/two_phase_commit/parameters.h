@@ -60,13 +60,11 @@ struct Parameters
     Duration inquiry = std::chrono::milliseconds(250);
     Mistake mistake = Mistake::None;
     bool logsAborts = true;
-    bool checksGuesses = true;
-    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (variant, coordinators, participants, data, readOnlyVotes, cooperative,
                        deadlocks, lockTimeout, restarts, restartAfter, workTimeout, voteTimeout,
-                       retry, inquiry, mistake, logsAborts, checksGuesses, release))
+                       retry, inquiry, mistake, logsAborts))
 
 /// Fails with a one-sentence error about the first parameter that is out of range.
 Result<void> validate(const Parameters&);

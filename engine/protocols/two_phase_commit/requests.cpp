@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <algorithm>
@@ -9,16 +8,12 @@ namespace lightcone::protocols::two_phase_commit {
 
 namespace {
 
-/// Handles a request that arrives after a newer request of the same client. With `keepsRefusals`,
-/// the request is ignored. A refusal would claim that the request had no effect, although an
-/// earlier copy of it may have committed, or may still commit.
-void dropOvertaken(RequestId id, bool keepsRefusals, TwoPhaseCommit::Out& out)
+/// Ignores a request that arrives after a newer request of the same client. A refusal would claim
+/// that the request had no effect, although an earlier copy of it may have committed, or may still
+/// commit.
+void dropOvertaken(TwoPhaseCommit::Out& out)
 {
-    if (keepsRefusals) {
-        out.ignoresBecause("the client has gone on to another request since");
-    } else {
-        out.refuse(id, "the client has gone on to another request since");
-    }
+    out.ignoresBecause("the client has gone on to another request since");
 }
 
 } // namespace
@@ -93,7 +88,7 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
     const auto known = m_sessions.find(id.client);
     if (known != m_sessions.end() && known->second.sequence > id.sequence) {
         out.applies("refusesOvertaken");
-        dropOvertaken(id, keepsRefusals(), out);
+        dropOvertaken(out);
         return true;
     }
     if (known != m_sessions.end() && known->second.sequence == id.sequence
@@ -102,7 +97,7 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
         out.applies("repeatsOutcome", session.transaction);
         if (*session.outcome == Outcome::Committed) {
             out.reply(id, Committed{session.transaction, session.values});
-        } else if (session.reason == Reason::None && keepsRefusals()) {
+        } else if (session.reason == Reason::None) {
             out.refuse(id, "it was refused already");
         } else {
             out.reply(id, Aborted{session.transaction, session.reason});
@@ -118,21 +113,14 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
     return false;
 }
 
-bool TwoPhaseCommit::keepsRefusals() const
-{
-    return node::hasChange(parameters().release, "keepsRefusals");
-}
-
 /// Refuses a valid transaction, and logs the refusal. The cause, such as overload, can be
 /// temporary, so without the record a late duplicate of the request could still commit. The refusal
 /// is logged as the abort of an empty transaction, with Reason::None.
 void TwoPhaseCommit::refuseFinally(RequestId request, std::string why, Out& out)
 {
-    if (keepsRefusals()) {
-        const auto id = takeTransactionId(out);
-        out.write(DecisionRecord{id, Outcome::Aborted, {}, request, finalAbort(Reason::None)});
-        m_sessions[request.client] = {request.sequence, id, Outcome::Aborted, Reason::None, {}};
-    }
+    const auto id = takeTransactionId(out);
+    out.write(DecisionRecord{id, Outcome::Aborted, {}, request, finalAbort(Reason::None)});
+    m_sessions[request.client] = {request.sequence, id, Outcome::Aborted, Reason::None, {}};
     out.refuse(request, std::move(why));
 }
 
@@ -153,7 +141,7 @@ void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out
     const auto id = takeTransactionId(out);
     // The rerun of an abandoned request must not erase the outcome of the client's newer request.
     auto& session = m_sessions[requested.request.client];
-    if (session.sequence <= requested.request.sequence || !keepsRefusals()) {
+    if (session.sequence <= requested.request.sequence) {
         session = {requested.request.sequence, id, {}, Reason::None, {}};
     }
     Transaction transaction;
@@ -195,7 +183,7 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
             out.reply(id, Resolved{known->second.transaction, *known->second.outcome});
         } else {
             out.applies("refusesOvertaken");
-            dropOvertaken(id, keepsRefusals(), out);
+            dropOvertaken(out);
         }
         return;
     }
@@ -227,7 +215,7 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
         return each.second.recovered && !each.second.worked
             && each.second.heuristic == heuristic.outcome;
     });
-    if (parameters().checksGuesses && heuristic.transaction == 0 && earlier != m_branches.end()) {
+    if (heuristic.transaction == 0 && earlier != m_branches.end()) {
         out.applies("refusesGuess");
         out.refuse(id,
                    fmt::format("an operator decided transaction {} before {} restarted: expected "

@@ -89,7 +89,6 @@ private:
     void handleRequest(const Moment&, RequestId, const Heuristic&, Out&);
     void transact(const Moment&, RequestId, Operations, Out&);
     [[nodiscard]] bool handleDuplicate(RequestId, Out&);
-    [[nodiscard]] bool keepsRefusals() const;
     void refuseFinally(RequestId, std::string why, Out&);
     TransactionId takeTransactionId(Out&);
     void beginTransaction(const Moment&, Rerun, Out&);

@@ -1,4 +1,3 @@
-#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <charconv>
@@ -71,13 +70,11 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Worked& 
     if (transaction == nullptr || message.step != transaction->step) {
         out.ignoresBecause("it no longer waits for this work");
         recordLate(from);
-        if (node::recoversFromOverload(parameters().release)) {
-            std::uint64_t bytes = 0;
-            for (const auto& [key, value] : message.values) {
-                bytes += value.size();
-            }
-            m_repeats.hearDuplicate(from, bytes);
+        std::uint64_t bytes = 0;
+        for (const auto& [key, value] : message.values) {
+            bytes += value.size();
         }
+        m_repeats.hearDuplicate(from, bytes);
         return;
     }
     const auto begin = transaction->done;

@@ -78,11 +78,12 @@ bool disturbsWhenDeaf(test::Absence<Paxos>& absence)
 
 TEST(PreVote, ANodeThatCatchesUpDoesNotDeposeTheLeader)
 {
-    for (const bool isOld : {false, true}) {
-        test::Absence<Paxos> absence({"paxos", isOld ? "catchUpWindow=0" : "preVote=false"});
+    for (const bool hasFeed : {true, false}) {
+        test::Absence<Paxos> absence(
+            {"paxos", hasFeed ? "preVote=false" : "preVote=false catchUpWindow=0"});
         absence.comeBack();
         absence.run(300ms);
-        EXPECT_EQ(disturbsWhenDeaf(absence), isOld);
+        EXPECT_EQ(disturbsWhenDeaf(absence), !hasFeed);
     }
 }
 

@@ -38,10 +38,14 @@ TEST(PaxosOverload, RecoversOnAGrid)
     test::expectRecovery(overloadPlan("nodes=4 quorums=grid columns=2"));
 }
 
-TEST(PaxosOverload, RecoversOnlyWithTheNewSteps)
+TEST(PaxosOverload, RecoversWithLargeValuesOnlyWithFlowControl)
 {
-    EXPECT_THAT(test::failedRecoveries(overloadPlan("release=0.5"), 2),
-                testing::Not(testing::IsEmpty()));
+    const auto failuresWith = [](const std::string& settings) {
+        return test::failedRecoveries(
+            overloadPlan("nodes=3 preVote=true " + settings, "mix=put:1 keys=20 length=10000"), 3);
+    };
+    EXPECT_THAT(failuresWith(""), testing::IsEmpty());
+    EXPECT_THAT(failuresWith("catchUpWindow=0"), testing::Not(testing::IsEmpty()));
 }
 
 TEST(PaxosOverload, OneNarrowSecondLeavesNoBacklog)

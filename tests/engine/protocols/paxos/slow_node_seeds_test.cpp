@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fmt/format.h>
+
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -70,26 +72,28 @@ run 60s
     };
     using std::chrono::seconds;
     EXPECT_GT(repliesWith("").perSecond(seconds(40), seconds(60)), 95);
-    EXPECT_LT(repliesWith("release=0.6").perSecond(seconds(40), seconds(60)), 10);
+    EXPECT_LT(repliesWith("catchUpWindow=0").perSecond(seconds(40), seconds(60)), 10);
 }
 
 TEST(PaxosSlowNode, AHastyDistantProposerLeavesTheMajorityServing)
 {
-    const auto successesWith = [](const std::string& settings) {
-        return test::usefulRepliesOf("cluster paxos preVote=true nodes=3 clients=16 " + settings
-                                     + R"(
-clock n3 drift=3
+    const auto successesWith = [](int drift, int seed) {
+        return test::usefulRepliesOf(fmt::format(R"(
+cluster paxos preVote=true nodes=3 clients=16 seed={}
+clock n3 drift={}
 link n3 n1 latency=70ms
 link n3 n2 latency=70ms
 load loop=open arrivals=even rate=20/s
 run 10s
-)")
+)",
+                                                 seed, drift))
             .times.size();
     };
     for (int seed = 1; seed <= 10; ++seed) {
-        EXPECT_GT(successesWith("seed=" + std::to_string(seed)), 190U) << seed;
+        EXPECT_GT(successesWith(3, seed), 190U) << seed;
     }
-    EXPECT_LT(successesWith("release=0.7"), 100U);
+    // The timeouts grow at most eightfold. With this clock, n3 still abandons every ballot early.
+    EXPECT_LT(successesWith(30, 1), 100U);
 }
 
 TEST(PaxosSlowNode, JitterIsNoQueue)

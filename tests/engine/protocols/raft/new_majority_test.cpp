@@ -43,14 +43,12 @@ TEST(NewMajority, IsCheckedAgainWhenNewServersHaveCaughtUp)
     EXPECT_EQ(cluster.at(1).role(), Role::Leader);
 }
 
-TEST(NewMajority, IsNotCheckedAfterAShortSilenceOrWithoutTheSetting)
+TEST(NewMajority, CountsAVoterAfterAShortSilence)
 {
-    for (const bool checks : {true, false}) {
-        Cluster cluster({.nodes = 3, .checksNewMajority = checks});
-        loseThirdVoter(cluster, checks ? 200ms : 400ms);
-        cluster.ask(RemoveServer{NodeId(2)}, 1);
-        EXPECT_TRUE(cluster.until([&] { return cluster.at(1).configuration().joint(); }));
-    }
+    Cluster cluster({.nodes = 3});
+    loseThirdVoter(cluster, 200ms);
+    cluster.ask(RemoveServer{NodeId(2)}, 1);
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).configuration().joint(); }));
 }
 
 } // namespace

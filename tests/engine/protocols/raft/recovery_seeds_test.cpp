@@ -38,9 +38,10 @@ TEST(RaftOverload, RecoversWithoutPreVotes)
     test::expectRecovery(overloadPlan("nodes=3 preVote=false"));
 }
 
-TEST(RaftOverload, RecoversOnlyWithTheNewSteps)
+// A control: the disturbances are severe enough to leave a lasting backlog.
+TEST(RaftOverload, DoesNotRecoverWithoutFlowControl)
 {
-    EXPECT_THAT(test::failedRecoveries(overloadPlan("release=0.5"), 2),
+    EXPECT_THAT(test::failedRecoveries(overloadPlan("nodes=3 catchUpWindow=0"), 2),
                 testing::Not(testing::IsEmpty()));
 }
 

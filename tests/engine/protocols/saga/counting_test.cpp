@@ -1,4 +1,5 @@
 #include "tests/engine/protocols/saga/cluster.h"
+#include "tests/support/watched_nodes.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,9 +12,14 @@ using namespace std::chrono_literals;
 
 constexpr std::array countermeasures{&Parameters::versionFile, &Parameters::commutative};
 
+Parameters unguarded(const std::string& sagas)
+{
+    return scripted("service bank x=1000 service door y=0 " + sagas);
+}
+
 Parameters guardedBy(bool Parameters::*countermeasure, const std::string& sagas)
 {
-    auto parameters = scripted("service bank x=1000 service door y=0 " + sagas);
+    auto parameters = unguarded(sagas);
     parameters.*countermeasure = true;
     return parameters;
 }
@@ -47,6 +53,8 @@ public:
         return x();
     }
 
+    [[nodiscard]] const Saga& service() const { return m_process.machine(); }
+
 private:
     static std::string nameOf(std::uint32_t step) { return {static_cast<char>('a' + step)}; }
     [[nodiscard]] Amount x() const { return m_process.machine().data().at("x"); }
@@ -55,25 +63,70 @@ private:
     std::map<SagaId, Run> m_runs;
 };
 
+Parameters withAnOvertakingDeposit()
+{
+    return guardedBy(&Parameters::versionFile,
+                     "saga slow step a on door: nothing step b on bank: set x x - 7 pivot "
+                     "saga quick step a on bank: add x 20 pivot");
+}
+
+TEST(Counting, ADepositThatOvertakesAnEarlierSagaCountsOnce)
+{
+    Cluster cluster(withAnOvertakingDeposit());
+    cluster.start("slow", {}, 1);
+    cluster.start("quick", {}, 2);
+    cluster.run(1s);
+    EXPECT_EQ(cluster.amount("bank", "x"), 1013);
+    EXPECT_EQ(cluster.problem(), "");
+}
+
 TEST(Counting, TheInvariantSeesADepositThatCountsTwice)
 {
-    for (const bool countsOnce : {true, false}) {
-        auto parameters =
-            guardedBy(&Parameters::versionFile,
-                      "saga slow step a on door: nothing step b on bank: set x x - 7 pivot "
-                      "saga quick step a on bank: add x 20 pivot");
-        parameters.countsOnce = countsOnce;
-        Cluster cluster(parameters);
-        cluster.start("slow", {}, 1);
-        cluster.start("quick", {}, 2);
-        cluster.run(1s);
-        if (countsOnce) {
-            EXPECT_EQ(cluster.amount("bank", "x"), 1013);
-            EXPECT_EQ(cluster.problem(), "");
-        } else {
-            EXPECT_THAT(cluster.problem(), testing::HasSubstr("leaves x=1033, expected 1013"));
-        }
-    }
+    constexpr std::uint32_t bank = 2;
+    const auto problemIfLeft = [](Amount x) {
+        test::Watched<Saga> nodes(sagaProtocol(), setupOf(withAnOvertakingDeposit()),
+                                  "changes count once");
+        nodes.receive(bank, orchestrator, Execute{2, "a", "quick", 1, {}, 1});
+        Commit withdrawal;
+        withdrawal.effect = Effect::Action;
+        withdrawal.entry.saga = 1;
+        withdrawal.entry.type = "slow";
+        withdrawal.entry.step = 1;
+        withdrawal.changes = {{"x", x, {}}};
+        nodes.claimWritten(bank, withdrawal);
+        return nodes.problem();
+    };
+    EXPECT_EQ(problemIfLeft(1013), "");
+    EXPECT_THAT(problemIfLeft(1033),
+                testing::AllOf(testing::HasSubstr("1033"), testing::HasSubstr("1013")));
+}
+
+// §4.3.2: differences give the same sum in whatever order they come.
+TEST(Counting, ACommutativeUpdateAddsTheDifference)
+{
+    const std::string sagas =
+        "saga t step a on bank: read x as v step b on bank: set x v + 10 undo set x v "
+        "saga pay step a on bank: add x 50 pivot";
+    const auto balancesWith = [](const Parameters& parameters) {
+        Bank bank(parameters);
+        return std::array{bank.next(1, "t"), bank.next(2, "pay"), bank.next(1, "t"),
+                          bank.next(3, "pay"), bank.back(1)};
+    };
+    EXPECT_THAT(balancesWith(guardedBy(&Parameters::commutative, sagas)),
+                testing::ElementsAre(1000, 1050, 1060, 1110, 1100));
+    EXPECT_THAT(balancesWith(unguarded(sagas)), testing::ElementsAre(1000, 1050, 1010, 1060, 1000));
+}
+
+// §4.3.2: with a list of all changes, a late one can still take its proper place.
+TEST(Counting, AVersionFileReordersUpdates)
+{
+    Bank bank(guardedBy(&Parameters::versionFile,
+                        "saga reset step a on bank: set x 70 undo set x 1000 "
+                        "saga pay step a on bank: add x 50 pivot"));
+    bank.next(2, "pay");
+    EXPECT_EQ(bank.next(1, "reset"), 120) << "saga 1 comes before saga 2, whenever it arrives";
+    EXPECT_EQ(bank.back(1), 1050);
+    EXPECT_EQ(bank.service().records().at("x").file.size(), 1U) << "saga 1's entry is removed";
 }
 
 TEST(Counting, DifferencesAddUpInAnyOrder)
@@ -118,7 +171,7 @@ TEST(Counting, ASagaAloneDoesWhatItsScriptSays)
                                   " step c on bank: ", " undo "}) {
             saga += std::string(words) + operations[dice.below(operations.size())];
         }
-        Bank plain(guardedBy(&Parameters::countsOnce, saga));
+        Bank plain(unguarded(saga));
         Bank guarded(guardedBy(countermeasures[seed % 4 / 3], saga));
         for (int i = 0; i < 3; ++i) {
             ASSERT_EQ(guarded.next(1, "t"), plain.next(1, "t")) << saga;
@@ -179,36 +232,33 @@ TEST(Counting, ALowNumberOfAnotherOriginIsNotEarlier)
 TEST(Counting, ARetryOfSettleAfterACrashSkipsNoCompensation)
 {
     for (const auto mode : {Mode::Orchestrated, Mode::Choreographed}) {
-        for (const bool logs : {true, false}) {
-            auto parameters = scripted(
-                "service bank x=0 saga t "
-                "step a on bank: add x 1 undo take x 9 step b on bank: add x 1 undo take x 9 "
-                "step c on bank: take x 9 pivot",
-                mode);
-            parameters.retries = 0;
-            parameters.logsSettles = logs;
-            Process node(1, parameters);
-            const auto hear = [&](std::initializer_list<Message> messages) {
-                for (const auto& message : messages) {
-                    if (mode == Mode::Orchestrated) {
-                        node.receive(2, message);
-                    }
+        auto parameters =
+            scripted("service bank x=0 saga t "
+                     "step a on bank: add x 1 undo take x 9 step b on bank: add x 1 undo take x 9 "
+                     "step c on bank: take x 9 pivot",
+                     mode);
+        parameters.retries = 0;
+        Process node(1, parameters);
+        const auto hear = [&](std::initializer_list<Message> messages) {
+            for (const auto& message : messages) {
+                if (mode == Mode::Orchestrated) {
+                    node.receive(2, message);
                 }
-            };
-            node.ask(Start{}, 1);
-            hear({Done{1, "a", "t", {}, 0, 0}, Done{1, "b", "t", {}, 0, 0},
-                  Failed{1, "c", "t", Verdict::Declined, "no", 1, 0, 0},
-                  CompensationFailed{1, "b", "no", 1}});
-            const auto id = node.ask(Settle{1}, 2);
-            hear({Undone{1, "b", "t", true, 0, 0}, CompensationFailed{1, "a", "no", 1}});
-            node.start();
-            ASSERT_THAT(node.machine().alarm(), testing::HasSubstr("undo a"));
-            node.askAgain(id, Settle{1});
-            EXPECT_TRUE(node.answer<Accepted>(id));
-            EXPECT_EQ(node.machine().role() == Role::Parked, logs);
-            node.ask(Settle{1}, 2);
-            EXPECT_EQ(node.machine().alarm(), "");
-        }
+            }
+        };
+        node.ask(Start{}, 1);
+        hear({Done{1, "a", "t", {}, 0, 0}, Done{1, "b", "t", {}, 0, 0},
+              Failed{1, "c", "t", Verdict::Declined, "no", 1, 0, 0},
+              CompensationFailed{1, "b", "no", 1}});
+        const auto id = node.ask(Settle{1}, 2);
+        hear({Undone{1, "b", "t", true, 0, 0}, CompensationFailed{1, "a", "no", 1}});
+        node.start();
+        ASSERT_THAT(node.machine().alarm(), testing::HasSubstr("undo a"));
+        node.askAgain(id, Settle{1});
+        EXPECT_TRUE(node.answer<Accepted>(id));
+        EXPECT_EQ(node.machine().role(), Role::Parked);
+        node.ask(Settle{1}, 2); // A new request does skip the compensation.
+        EXPECT_EQ(node.machine().alarm(), "");
     }
 }
 

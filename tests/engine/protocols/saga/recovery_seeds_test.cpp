@@ -24,9 +24,11 @@ TEST(SagaOverload, RecoversWhenChoreographed)
     test::expectRecovery(overloadPlan("mode=choreographed"));
 }
 
-TEST(SagaOverload, RecoversOnlyWithTheNewSteps)
+// A control: with hasty retries, the same disturbances leave a lasting backlog.
+TEST(SagaOverload, DoesNotRecoverFromAStormOfRetries)
 {
-    EXPECT_THAT(test::failedRecoveries(overloadPlan("release=0.5"), 2),
+    EXPECT_THAT(test::failedRecoveries(
+                    overloadPlan("timeout=30ms retries=100 backOff=1ms mostBackOff=1ms"), 2),
                 testing::Not(testing::IsEmpty()));
 }
 

@@ -63,15 +63,15 @@ run 30s
     };
     using std::chrono::seconds;
     EXPECT_GT(repliesWith("").perSecond(seconds(21), seconds(31)), 20);
-    EXPECT_LT(repliesWith("release=0.6").perSecond(seconds(21), seconds(31)), 1);
+    // With a timeout of only two slow steps, even a short queue makes the sagas compensate.
+    EXPECT_LT(repliesWith("timeout=30ms").perSecond(seconds(21), seconds(31)), 10);
 }
 
 TEST(SagaSlowNode, TheWorkForAbandonedSagasIsBounded)
 {
     // Each open saga has a timer, so a growing backlog makes the run's cost quadratic.
     const auto failuresWith = [](const std::string& settings) {
-        return test::usefulRepliesOf("cluster " + sagaWithSlow("", settings).cluster
-                                     + R"( clients=20
+        return test::usefulRepliesOf("cluster " + sagaWithSlow("", settings).cluster + R"(
 cpu cards slow=10s
 load rate=max mix="{start trip}:1"
 run 30s
@@ -79,8 +79,8 @@ expect size(orchestrator.runs) <= 20
 )")
             .failures;
     };
-    EXPECT_THAT(failuresWith(""), testing::IsEmpty());
-    EXPECT_THAT(failuresWith("release=0.6"), testing::SizeIs(1));
+    EXPECT_THAT(failuresWith("clients=20"), testing::IsEmpty());
+    EXPECT_THAT(failuresWith("clients=21"), testing::SizeIs(1)) << "one open saga for each client";
 }
 
 TEST(SagaSlowNode, AChoreographedPivotWithShortDeadlines)

@@ -186,20 +186,6 @@ TEST(SagaTransaction, SeesAFuzzyRead)
                             "150 now, changed by saga 2"));
 }
 
-// §4.3.2: differences give the same sum in whatever order they come.
-TEST(SagaTransaction, ACommutativeUpdateAddsTheDifference)
-{
-    Service service({.commutative = true});
-    ASSERT_EQ(service.perform(1, "read x as seen"), "");
-    ASSERT_EQ(service.perform(2, "add x 50", 0, StepKind::Pivot), "");
-    ASSERT_EQ(service.perform(1, "set x seen + 10", 1), "");
-    EXPECT_EQ(service.x(), 160);
-    EXPECT_EQ(service.anomalies.lostUpdates, 0U);
-    ASSERT_EQ(service.perform(3, "add x 40", 0, StepKind::Pivot), "");
-    ASSERT_EQ(service.undo(1, "set x seen", 1), "");
-    EXPECT_EQ(service.x(), 140) << "without countsOnce, the 50 of saga 2 are lost";
-}
-
 // §4.3.2: a second look just before the write shows whether somebody came between.
 TEST(SagaTransaction, AValueThatIsReadAgainDeclinesWhenItHasChanged)
 {
@@ -214,18 +200,6 @@ TEST(SagaTransaction, AValueThatIsReadAgainDeclinesWhenItHasChanged)
     EXPECT_EQ(service.anomalies.lostUpdates, 1U);
 }
 
-// §4.3.2: with a list of all changes, a late one can still take its proper place.
-TEST(SagaTransaction, AVersionFileReordersUpdates)
-{
-    Service service({.versionFile = true});
-    ASSERT_EQ(service.perform(2, "add x 50", 0, StepKind::Pivot), "");
-    ASSERT_EQ(service.perform(1, "set x 70"), "");
-    EXPECT_EQ(service.x(), 120) << "saga 1 comes before saga 2, whenever it arrives";
-    ASSERT_EQ(service.undo(1, "set x 100"), "");
-    EXPECT_EQ(service.x(), 150) << "its line is struck out";
-    EXPECT_EQ(service.record().file.size(), 1U);
-}
-
 TEST(SagaTransaction, AVersionFileBeginsAnewAfterChangesWithoutIt)
 {
     const Plan plan{Parameters{}};
@@ -233,8 +207,7 @@ TEST(SagaTransaction, AVersionFileBeginsAnewAfterChangesWithoutIt)
     const Data data{{"seats", 20}};
     const Records records{{"seats", {9, 5, {}, 50, {{1, 0, false, -1}}}}};
     const std::vector<Entry> entries;
-    LocalTransactionExecutor work(data, records, entries,
-                                  {.versionFile = true, .countsOnce = true, .plan = &plan},
+    LocalTransactionExecutor work(data, records, entries, {.versionFile = true, .plan = &plan},
                                   {.saga = 6, .plan = &trip}, {});
     ASSERT_FALSE(work.run(trip.steps[0].action));
     EXPECT_EQ(work.changes().at(0).value, 19);

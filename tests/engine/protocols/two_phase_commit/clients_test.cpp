@@ -223,21 +223,6 @@ TEST(TwoPhaseCommitClients, ARerunOfAnOlderRequestKeepsARefusal)
     EXPECT_EQ(tm.refusal(id), "it was refused already");
 }
 
-TEST(TwoPhaseCommitClients, AnEarlierReleaseForgetsARefusal)
-{
-    auto parameters = withMoney();
-    parameters.release = "0.7";
-    Process tm(1, parameters);
-    const auto id = refusedForOverload(tm);
-    EXPECT_TRUE(tm.written<DecisionRecord>().empty());
-    tm.start();
-    tm.askAgain(id, Write{"a", "refused"});
-    EXPECT_EQ(tm.sent<Work>().size(), 1U);
-    tm.ask(Write{"a", "new"});
-    tm.askAgain(id, Write{"a", "refused"});
-    EXPECT_EQ(tm.refusal(id), "the client has gone on to another request since");
-}
-
 TEST(TwoPhaseCommitClients, ARetryIsAnsweredOnceForAll)
 {
     Process tm(1);

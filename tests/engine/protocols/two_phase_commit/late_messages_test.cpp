@@ -83,20 +83,18 @@ TEST(TwoPhaseCommitLateMessages, ACopyOfAnOperatorsRequestDecidesNothingMore)
 
 TEST(TwoPhaseCommitLateMessages, ARetryOfAGuessAfterACrashDecidesNothingMore)
 {
-    for (const bool checks : {true, false}) {
-        auto parameters = withMoney(Variant::PresumedAbort);
-        parameters.checksGuesses = checks;
-        Process p1(2, parameters);
-        for (const TransactionId id : {1, 2}) {
-            p1.receive(1, Work{id, id, 1, 0, 1, {Add{id == 1 ? "a" : "d", 1}}});
-            p1.receive(1, Prepare{id, 1, both(), 1});
-        }
-        const auto first = p1.ask(Heuristic{0, Outcome::Aborted});
-        p1.start();
-        p1.askAgain(first, Heuristic{0, Outcome::Aborted});
-        EXPECT_NE(p1.machine().branches().at(2).heuristic.has_value(), checks);
-        EXPECT_TRUE(p1.answer<Resolved>(p1.ask(Heuristic{2, Outcome::Aborted})));
+    Process p1(2, withMoney(Variant::PresumedAbort));
+    for (const TransactionId id : {1, 2}) {
+        p1.receive(1, Work{id, id, 1, 0, 1, {Add{id == 1 ? "a" : "d", 1}}});
+        p1.receive(1, Prepare{id, 1, both(), 1});
     }
+    const auto first = p1.ask(Heuristic{0, Outcome::Aborted});
+    p1.start();
+    p1.askAgain(first, Heuristic{0, Outcome::Aborted});
+    EXPECT_FALSE(p1.machine().branches().at(2).heuristic);
+    // The second transaction was in doubt, so the retry could have decided it.
+    EXPECT_TRUE(p1.answer<Resolved>(p1.ask(Heuristic{2, Outcome::Aborted})));
+    EXPECT_EQ(p1.machine().branches().at(2).heuristic, Outcome::Aborted);
 }
 
 TEST(TwoPhaseCommitLateMessages, ALoggedAbortStaysTheAnswerAfterACrash)

@@ -40,9 +40,10 @@ TEST(CommitOverload, RecoversWithSmallTransactions)
                           R"(mix="{transact [add a 1, add b 1]}:1" keys=1000)", "Aborted"});
 }
 
-TEST(CommitOverload, RecoversOnlyWithTheNewSteps)
+// A control: with hasty retries, the same disturbances leave a lasting backlog.
+TEST(CommitOverload, DoesNotRecoverFromAStormOfRetries)
 {
-    EXPECT_THAT(test::failedRecoveries(overloadPlan("release=0.5"), 2),
+    EXPECT_THAT(test::failedRecoveries(overloadPlan("retry=1ms"), 2),
                 testing::Not(testing::IsEmpty()));
 }
 

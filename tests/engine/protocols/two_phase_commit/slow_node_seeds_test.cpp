@@ -42,7 +42,7 @@ TEST(CommitSlowNode, AParticipantWithThreePhases)
     test::expectNoCollapse(commitWithSlow("p1", "variant=threePhase"));
 }
 
-TEST(CommitSlowNode, AParticipantServesUnderOverloadOnlyWithItsLimit)
+TEST(CommitSlowNode, AParticipantServesUnderOverload)
 {
     const auto rateWith = [](const std::string& settings) {
         return test::usefulRepliesOf(
@@ -56,11 +56,10 @@ run 12s
             .perSecond(std::chrono::seconds(8), std::chrono::seconds(12));
     };
     EXPECT_GT(rateWith(""), 20); // Four steps of 10 ms allow 25.
-    EXPECT_LT(rateWith("release=0.6"), 5);
-    // With these seeds, a queue of repeated aborts made the participant seem distant.
+    EXPECT_LT(rateWith("retry=1ms"), 5); // The repeated messages alone saturate the participant.
+    // With these seeds, repeated aborts form a queue, which must not pass for distance.
     for (const std::string seed : {"seed=3", "seed=5", "seed=9"}) {
         EXPECT_GT(rateWith(seed), 20) << seed;
-        EXPECT_LT(rateWith(seed + " release=0.7"), 5) << seed;
     }
 }
 

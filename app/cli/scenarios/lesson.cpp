@@ -5,6 +5,7 @@
 #include "engine/language/plural.h"
 #include "engine/lessons/lesson_schedule.h"
 #include "engine/lessons/offer_checks.h"
+#include "engine/lessons/rename_checks.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/trace/duration_text.h"
 
@@ -102,10 +103,29 @@ void tell(const session::Recording& recording, const std::string& title, const O
     }
 }
 
+using Diagnostics = std::vector<scenario::parser::ExerciseDiagnostic>;
+
+/// Prints the diagnostics of a lesson, and returns the exit status.
+int reportDiagnostics(const Diagnostics& diagnostics, const std::string& file)
+{
+    for (const auto& diagnostic : diagnostics) {
+        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text()
+                  << '\n';
+    }
+    return diagnostics.empty() ? exitSuccess : exitFailed;
+}
+
+Diagnostics diagnoseRenames(const scenario::parser::Scenario& lesson,
+                            const session::Recording& recording, const std::string& file)
+{
+    return lessons::unmatchedRenames(lesson, recording, resources() / "scenarios",
+                                     ProgressLine(file).progress());
+}
+
 /// Prints a lesson about a real system from the trace that ships with the lesson. Starts no
 /// program.
-int tellRealLesson(const session::RealSystemLesson& lesson, const Options& given,
-                   const scenario::parser::ScenarioTranslation& narration)
+int tellRealLesson(const session::RealSystemLesson& lesson, const std::string& lessonFile,
+                   const Options& given, const scenario::parser::ScenarioTranslation& narration)
 {
     const auto file = lesson.recording.string();
     const auto recording = required(session::openRecording(file));
@@ -113,7 +133,9 @@ int tellRealLesson(const session::RealSystemLesson& lesson, const Options& given
         refuse("expected a trace of a real system", file);
     }
     tell(recording, lesson.scenario.title, given, narration);
-    return exitSuccess;
+    return given.has("offers")
+        ? reportDiagnostics(diagnoseRenames(lesson.scenario, recording, lessonFile), lessonFile)
+        : exitSuccess;
 }
 
 } // namespace
@@ -126,9 +148,9 @@ int printLesson(const Arguments& arguments)
                 "the language of the texts: en, or one that the scenario is translated to (zh_CN)")(
         "json", "print a JSON object with texts, longestWait and seconds")(
         "offers",
-        "also run the lesson's tries, solutions and controls, and fail if any of them fails")(
-        "session", options::value<std::vector<std::string>>(),
-        "grade these saved sessions, or folders of sessions, instead")(
+        "also run the lesson's tries, solutions and controls, and fail if any of them fails, or if "
+        "a rename matches nothing")("session", options::value<std::vector<std::string>>(),
+                                    "grade these saved sessions, or folders of sessions, instead")(
         "csv", "with --session: a table with a row for each session");
     given.addPositionalList("scenario");
     given.parse(arguments);
@@ -143,7 +165,7 @@ int printLesson(const Arguments& arguments)
     const auto narration = narrationOf(file, given.get<std::string>("language"));
 
     if (const auto real = session::realLessonAt(file); real && !given.has("session")) {
-        return tellRealLesson(*real, given, narration);
+        return tellRealLesson(*real, file, given, narration);
     }
     const auto plan = required(session::loadPlan(file));
     if (given.has("session") || !given.has("offers")) {
@@ -156,19 +178,15 @@ int printLesson(const Arguments& arguments)
     }
     const auto recording = required(session::recordScenario(plan, ProgressLine(file).progress()));
     tell(recording, plan->scenario.title, given, narration);
-    std::vector<scenario::parser::ExerciseDiagnostic> diagnostics;
+    Diagnostics diagnostics;
     for (const auto& failure : recording.run->failures()) {
         diagnostics.push_back({failure.line, failure.sentence()});
     }
     if (given.has("offers")) {
-        const auto more = lessons::diagnoseOffers(plan, ProgressLine(file).progress());
-        diagnostics.insert(diagnostics.end(), more.begin(), more.end());
+        diagnostics.append_range(lessons::diagnoseOffers(plan, ProgressLine(file).progress()));
+        diagnostics.append_range(diagnoseRenames(plan->scenario, recording, file));
     }
-    for (const auto& diagnostic : diagnostics) {
-        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text()
-                  << '\n';
-    }
-    return diagnostics.empty() ? exitSuccess : exitFailed;
+    return reportDiagnostics(diagnostics, file);
 }
 
 } // namespace lightcone::cli

@@ -131,6 +131,9 @@ std::string valueDisplayText(const Value& value, const trace::RunInfo& about,
 
 std::string dataDisplayName(const std::string& name, const Vocabulary& vocabulary)
 {
+    if (vocabulary.onRenamable) {
+        vocabulary.onRenamable(name);
+    }
     const auto& renames = stagingOf(vocabulary).phrases;
     const auto found = renames.find(name);
     return found != renames.end() ? found->second : name;

@@ -173,6 +173,9 @@ Vocabulary Vocabulary::withStaging(std::shared_ptr<const Staging> lesson) const
 
 std::string Vocabulary::translate(std::string_view text) const
 {
+    if (onRenamable) {
+        onRenamable(text);
+    }
     if (!staging) {
         return phrases ? (*phrases)(text) : std::string(text);
     }
@@ -196,6 +199,9 @@ std::string Vocabulary::counted(std::uint64_t count, std::string_view one,
 
 std::string Vocabulary::displayName(std::string_view name) const
 {
+    if (onRenamable) {
+        onRenamable(name);
+    }
     const auto& lesson = stagingOf(*this);
     for (const auto* names : {&lesson.fieldNames, &lesson.roleNames, &lesson.phrases}) {
         if (const auto found = names->find(name); found != names->end()) {

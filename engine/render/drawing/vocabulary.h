@@ -6,6 +6,7 @@
 #include "engine/node/payload.h"
 
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
 #include <memory>
 #include <string>
@@ -40,6 +41,9 @@ struct Vocabulary
 
     /// What a lesson shows and renames. If nullptr, everything is shown under its own name.
     std::shared_ptr<const Staging> staging{};
+
+    /// If set, receives each text that a lesson's `rename word` could replace.
+    std::function<void(std::string_view)> onRenamable{};
 
     /// Returns the vocabulary in the language of the phrases. Pass nullptr for English.
     static Vocabulary forLanguage(std::shared_ptr<const language::Phrases>);

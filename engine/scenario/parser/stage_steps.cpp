@@ -3,7 +3,6 @@
 #include "engine/analysis/query/vocabulary.h"
 #include "engine/core/ascii.h"
 #include "engine/render/boards/board.h"
-#include "engine/render/drawing/former_texts.h"
 #include "engine/scenario/parser/suggestion.h"
 
 #include <algorithm>
@@ -135,11 +134,6 @@ private:
                               : std::pair(&staging.phrases, line.name.text);
         if (!line.text) {
             names->erase(name);
-            if (kind == "word") {
-                for (const auto& rename : render::renamesForCurrentTexts(name, {})) {
-                    names->erase(rename.first);
-                }
-            }
             return;
         }
         // The pictures fill in the values later. So pass each value's path to the translation as a
@@ -156,11 +150,6 @@ private:
         }
         const auto translation = m_translate(text.pattern);
         (*names)[name] = kind == "word" ? translation : substituteValues(translation, paths);
-        if (kind == "word") {
-            for (auto& [current, renamed] : render::renamesForCurrentTexts(name, translation)) {
-                (*names)[current] = std::move(renamed);
-            }
-        }
     }
 
     void take(const DrawLine& line)

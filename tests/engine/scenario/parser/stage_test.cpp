@@ -200,10 +200,10 @@ TEST(StageLines, RenameAWordOnlyOnce)
     EXPECT_EQ(words.translate(words.translate("copy x=1")), "copy of x=1");
 }
 
-TEST(StageLines, RenameAWordByItsTextOfRelease06)
+TEST(StageLines, RenameAWordUntilItIsRestored)
 {
-    StagedStory story(stagedStory(R"(rename word "{} gives no answer" "{} is away")",
-                                  R"(rename word "{} gives no answer")"));
+    StagedStory story(stagedStory(R"(rename word "{} is unresponsive" "{} is away")",
+                                  R"(rename word "{} is unresponsive")"));
     const auto drawnAt = [&](EventId event) {
         return render::Vocabulary()
             .withStaging(story.director.stagingAt(event))

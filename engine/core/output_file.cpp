@@ -24,6 +24,7 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::size_t bufferSize = std::size_t{1} << 18;
+constexpr mode_t privateMode = 0600;
 
 std::string reason(int error)
 {
@@ -201,6 +202,14 @@ int copyAccessList(const fs::path& from, int to)
     return ::fsetxattr(to, name, list.data(), static_cast<std::size_t>(size), 0) == 0 ? 0 : errno;
 }
 
+/// Returns 0 or an errno value. Ignores the error of a file system without permissions: FAT fails
+/// with EPERM, and others report that the call is unsupported.
+int setMode(int file, mode_t mode)
+{
+    const bool hasMode = ::fchmod(file, mode) == 0;
+    return hasMode || errno == EOPNOTSUPP || errno == ENOSYS || errno == EPERM ? 0 : errno;
+}
+
 /// Replaces the content of `to` with the first `size` bytes of `from`. Returns 0 or an errno value.
 int copyAll(int from, int to, off_t size)
 {
@@ -223,8 +232,9 @@ int copyAll(int from, int to, off_t size)
 class OutputFile::Inside
 {
 public:
-    explicit Inside(fs::path shown)
+    Inside(fs::path shown, FileAccess access)
         : m_shown(std::move(shown))
+        , m_access(access)
         , m_buffer(m_out)
         , m_stream(&m_buffer)
     {
@@ -258,6 +268,7 @@ public:
 
     std::ostream& stream() { return m_stream; }
     [[nodiscard]] const fs::path& shown() const { return m_shown; }
+    void makePrivate() { m_access = FileAccess::Private; }
 
     Result<void> finish()
     {
@@ -272,6 +283,9 @@ public:
         if (m_isDirect) {
             const auto error = m_out.close();
             return error == 0 ? Result<void>() : unfinished(error);
+        }
+        if (const auto error = isPrivate() ? setMode(m_out.number(), privateMode) : 0; error != 0) {
+            return unfinished(error);
         }
         Status whole{};
         if (::fsync(m_out.number()) != 0 || ::fstat(m_out.number(), &whole) != 0) {
@@ -289,6 +303,8 @@ public:
 
 private:
     using Status = struct stat;
+
+    [[nodiscard]] bool isPrivate() const { return m_access == FileAccess::Private; }
 
     // In the functions below, an int result is 0 on success and an errno value on failure.
 
@@ -361,7 +377,7 @@ private:
 
     [[nodiscard]] mode_t firstMode() const
     {
-        return m_old ? 0600 : 0666;
+        return m_old || isPrivate() ? privateMode : 0666;
     }
 
     [[nodiscard]] int inheritRights(const detail::Descriptor& file) const
@@ -375,14 +391,13 @@ private:
         if (!keepsOwner) {
             std::ignore = ::fchown(file.number(), static_cast<uid_t>(-1), m_old->st_gid);
         }
+        if (isPrivate()) {
+            return 0;
+        }
         if (const auto error = copyAccessList(m_target, file.number()); error != 0) {
             return error;
         }
-        const bool hasMode =
-            ::fchmod(file.number(), m_old->st_mode & (keepsOwner ? 07777 : 0777)) == 0;
-        // Ignore the error of a file system without permissions. FAT fails with EPERM, and others
-        // report that the call is unsupported.
-        return hasMode || errno == EOPNOTSUPP || errno == ENOSYS || errno == EPERM ? 0 : errno;
+        return setMode(file.number(), m_old->st_mode & (keepsOwner ? 07777 : 0777));
     }
 
     Result<void> replaceOld(off_t size)
@@ -415,6 +430,10 @@ private:
         }
         const detail::Descriptor to(::open(m_target.c_str(), O_WRONLY | O_CLOEXEC));
         if (!to.isOpen()) {
+            return unfinished(errno);
+        }
+        // This fails for another user's file, which must then not receive the content.
+        if (isPrivate() && ::fchmod(to.number(), privateMode) != 0) {
             return unfinished(errno);
         }
         // Reserve the space first, so that a full disk is noticed before the old content changes.
@@ -450,6 +469,7 @@ private:
     }
 
     fs::path m_shown; ///< the path as the caller gave it
+    FileAccess m_access;
     fs::path m_target; ///< the path after following symbolic links
     fs::path m_hidden; ///< the new file's temporary name; set only while signals are held
     std::optional<Status> m_old; ///< the status of the file that is replaced
@@ -467,9 +487,9 @@ OutputFile::OutputFile(OutputFile&&) noexcept = default;
 OutputFile& OutputFile::operator=(OutputFile&&) noexcept = default;
 OutputFile::~OutputFile() = default;
 
-Result<OutputFile> OutputFile::open(const fs::path& path)
+Result<OutputFile> OutputFile::open(const fs::path& path, FileAccess access)
 {
-    auto inside = std::make_unique<Inside>(path);
+    auto inside = std::make_unique<Inside>(path, access);
     if (const auto opened = inside->open(); !opened) {
         return opened.error();
     }
@@ -479,6 +499,11 @@ Result<OutputFile> OutputFile::open(const fs::path& path)
 std::ostream& OutputFile::stream()
 {
     return m_inside->stream();
+}
+
+void OutputFile::makePrivate()
+{
+    m_inside->makePrivate();
 }
 
 Result<void> OutputFile::finish()
@@ -499,9 +524,9 @@ Result<void> OutputFile::finish(const Result<void>& written)
     return error;
 }
 
-Result<void> writeFile(const fs::path& path, std::string_view bytes)
+Result<void> writeFile(const fs::path& path, std::string_view bytes, FileAccess access)
 {
-    auto file = OutputFile::open(path);
+    auto file = OutputFile::open(path, access);
     if (!file) {
         return file.error();
     }

@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 
+#include <cstdint>
 #include <filesystem>
 #include <memory>
 #include <ostream>
@@ -9,16 +10,22 @@
 
 namespace lightcone {
 
+/// Who may read a file.
+enum class FileAccess : std::uint8_t {
+    Ordinary, ///< a new file follows the umask, and a replaced file keeps its permissions
+    Private, ///< only the owner (mode 0600), also if the file replaces another
+};
+
 /// A file that is written completely or not at all.
 ///
 /// The bytes go to an unnamed temporary file in the same folder, so a killed process leaves nothing
-/// behind. finish() syncs the bytes to disk, and only then replaces the old file, keeping its
-/// permissions. Until then, and after any error, the old file is unchanged. A symbolic link stays a
-/// link, and all hard links to the file show the new content.
+/// behind. finish() syncs the bytes to disk, and only then replaces the old file. Until then, and
+/// after any error, the old file is unchanged. A symbolic link stays a link, and all hard links to
+/// the file show the new content.
 class OutputFile
 {
 public:
-    static Result<OutputFile> open(const std::filesystem::path&);
+    static Result<OutputFile> open(const std::filesystem::path&, FileAccess = FileAccess::Ordinary);
 
     OutputFile(OutputFile&&) noexcept;
     OutputFile& operator=(OutputFile&&) noexcept;
@@ -28,6 +35,9 @@ public:
     ~OutputFile();
 
     [[nodiscard]] std::ostream& stream();
+
+    /// Makes the file private, for a caller that learns only after open() what the file will hold.
+    void makePrivate();
 
     /// Syncs the new bytes and replaces the old file. On failure, the old file is unchanged and the
     /// error gives the reason.
@@ -44,7 +54,8 @@ private:
 };
 
 /// Writes a whole file through an OutputFile: completely or not at all.
-Result<void> writeFile(const std::filesystem::path&, std::string_view bytes);
+Result<void> writeFile(const std::filesystem::path&, std::string_view bytes,
+                       FileAccess = FileAccess::Ordinary);
 
 /// Returns true if both paths lead to the same existing regular file.
 bool isSameFile(const std::filesystem::path&, const std::filesystem::path&);

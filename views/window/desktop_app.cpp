@@ -3,6 +3,7 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/picture_diagnostics.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/file_access.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/theme/picture_file.h"
 #include "views/dialogs/exports/export_job.h"
@@ -342,21 +343,24 @@ int DesktopApp::drawPicture()
     if (m_run.isOpen()) {
         settleRunForPicture(file);
     }
+    const auto access = common::run::fileAccessOf(m_run);
     if (m_run.isOpen() && (!m_commandLine.request.isEmpty() || !m_commandLine.episode.isEmpty())) {
         const auto figure = dialogs::exports::ExportOfferFactory(m_theme, m_run)
                                 .namedFigureJob(m_commandLine.request.toStdString(),
                                                 m_commandLine.episode.toStdString())({});
-        return statusOfPicture(
-            figure ? dialogs::exports::writeExportOutput(*figure, m_theme, m_commandLine.picture)
-                   : figure.error());
+        return statusOfPicture(figure ? dialogs::exports::writeExportOutput(
+                                   *figure, m_theme, m_commandLine.picture, access)
+                                      : figure.error());
     }
     waitForPicture(longestRun, [this] { return m_window->experiments().isUpToDate(); });
     waitForPicture(settleTime, [] { return false; });
     const auto written = common::theme::writePicture(
-        m_commandLine.picture, m_window->size(), [this](QPainter& painter) {
+        m_commandLine.picture, m_window->size(),
+        [this](QPainter& painter) {
             m_window->render(&painter, QPoint(), QRegion(),
                              QWidget::DrawWindowBackground | QWidget::DrawChildren);
-        });
+        },
+        access);
     return statusOfPicture(written);
 }
 

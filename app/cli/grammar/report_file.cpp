@@ -3,6 +3,7 @@
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
 #include "engine/core/ascii.h"
+#include "engine/trace/file_access.h"
 
 #include <algorithm>
 #include <array>
@@ -52,6 +53,13 @@ ReportFile::ReportFile(Options& given, const Arguments& arguments, Table table)
 ReportFile::~ReportFile()
 {
     restoreStdout();
+}
+
+void ReportFile::addRun(const trace::RunInfo& about)
+{
+    if (m_file && trace::fileAccessOf(about) == FileAccess::Private) {
+        m_file->makePrivate();
+    }
 }
 
 int ReportFile::finish(int status)

@@ -3,6 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/common/printable_output.h"
 #include "engine/core/output_file.h"
+#include "engine/trace/trace.h"
 
 #include <optional>
 
@@ -26,6 +27,9 @@ public:
     ~ReportFile();
 
     [[nodiscard]] bool isCsv() const { return m_isCsv; }
+
+    /// Declares a run that the report is about. That run decides who may read the file.
+    void addRun(const trace::RunInfo&);
 
     /// Completes the file, and returns `status` unchanged.
     int finish(int status);

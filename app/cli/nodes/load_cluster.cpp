@@ -259,7 +259,8 @@ int loadCluster(const Arguments& arguments)
     const auto cluster = required(openCluster(context, where));
     const auto seed = given.find("seed").value_or(std::to_string(std::random_device{}()));
     const auto plan = planOf(given, *cluster, seed);
-    auto file = path ? std::optional(required(OutputFile::open(*path))) : std::nullopt;
+    auto file =
+        path ? std::optional(required(OutputFile::open(*path, FileAccess::Private))) : std::nullopt;
 
     real::cluster::LoadHistory history;
     if (file && given.has("key-prefix")) {

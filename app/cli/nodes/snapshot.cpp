@@ -248,7 +248,7 @@ int snapshotCluster(const Arguments& arguments)
     OperatorConnection link(given, where);
     const auto from = given.find("from");
     const auto read = from ? readStoreOf(link, *from) : readStore(link);
-    required(writeFile(file, real::cluster::encodeSnapshot(read.snapshot)));
+    required(writeFile(file, real::cluster::encodeSnapshot(read.snapshot), FileAccess::Private));
     std::cout << fmt::format("saved {} of cluster {} from {} to {}\n",
                              language::counted(read.snapshot.entries.size(), "key"),
                              read.snapshot.cluster, read.source, file);

@@ -410,6 +410,8 @@ int compare(const Arguments& arguments)
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto left = openSide(given, files.front(), "left");
     const auto right = openSide(given, files.back(), "right");
+    report.addRun(left.recording.trace->about());
+    report.addRun(right.recording.trace->about());
     warnOfFile(left.file, left.recording.damage);
     warnOfFile(right.file, right.recording.damage);
     printComparison(left, right, given, timeout);

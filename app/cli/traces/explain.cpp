@@ -253,6 +253,7 @@ int explain(const Arguments& arguments)
     ReportFile report(given, arguments);
     const auto range = explainedRangeOf(given);
     const auto recording = withCorrectedClocks(loadRunArgument(given), given);
+    report.addRun(recording.trace->about());
     const auto& trace = recording.trace;
     const EventId last(trace->size());
     const auto now = recording.run ? recording.run->now() : Instant{};

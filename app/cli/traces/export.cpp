@@ -15,6 +15,7 @@
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/trace/file_access.h"
 #include "engine/trace/formats/format.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/web/link.h"
@@ -396,7 +397,7 @@ bool exportIfPicture(const session::Recording& recording, const std::string& fil
     if (format != "svg" && format != "html") {
         return false;
     }
-    auto out = required(OutputFile::open(file));
+    auto out = required(OutputFile::open(file, trace::fileAccessOf(recording.trace->about())));
     required(out.finish(writeTo(out.stream(), recording, *format, given)));
     return true;
 }
@@ -461,7 +462,8 @@ int exportTrace(const Arguments& arguments)
     warnOfLesson(recording);
     const auto format = given.get<std::string>("to");
     if (const auto output = given.find("output")) {
-        auto out = required(OutputFile::open(*output));
+        auto out =
+            required(OutputFile::open(*output, trace::fileAccessOf(recording.trace->about())));
         required(out.finish(writeTo(out.stream(), recording, format, given)));
     } else {
         required(writeTo(std::cout, recording, format, given));

@@ -264,6 +264,7 @@ int operations(const Arguments& arguments)
     given.parse(arguments);
     ReportFile report(given, arguments, ReportFile::Table::Csv);
     const auto recording = withCorrectedClocks(loadRunArgument(given), given);
+    report.addRun(recording.trace->about());
     const auto& trace = *recording.trace;
     analysis::metrics::RequestTable table(trace);
     const auto rows = rowsOf(given, recording, table);

@@ -26,6 +26,7 @@ int show(const Arguments& arguments)
     given.parse(arguments);
     ReportFile report(given, arguments);
     const auto recording = loadRunArgument(given);
+    report.addRun(recording.trace->about());
     const auto& trace = recording.trace;
     const auto where = whereFilterOf(given, trace);
     const auto only = nodeNamedIn(given, trace->about());

@@ -69,6 +69,7 @@ int state(const Arguments& arguments)
         refuse("expected --at EVENT or --at TIME");
     }
     const auto recording = loadRunArgument(given);
+    report.addRun(recording.trace->about());
     const auto& about = recording.trace->about();
     const auto at = eventOf(given, "at", *recording.trace);
     if (recording.states == nullptr) {

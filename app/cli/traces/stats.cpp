@@ -334,6 +334,7 @@ int stats(const Arguments& arguments)
     const auto timeout =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto recording = withCorrectedClocks(loadRunArgument(given), given);
+    report.addRun(recording.trace->about());
     const auto& trace = recording.trace;
     auto last = EventId(trace->size());
     const auto end = std::max(last ? (*trace)[last].at : Instant{},

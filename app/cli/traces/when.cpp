@@ -49,6 +49,7 @@ int when(const Arguments& arguments)
         refuse("expected FILE QUERY, and at most one of --after and --before");
     }
     const auto recording = loadRunArgument(given);
+    report.addRun(recording.trace->about());
     const auto moment = required(momentOf(given, recording));
     const auto& trace = *recording.trace;
     if (given.has("json")) {

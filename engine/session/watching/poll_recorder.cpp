@@ -2,6 +2,7 @@
 
 #include "engine/analysis/query/cluster.h"
 #include "engine/trace/coverage.h"
+#include "engine/trace/file_access.h"
 #include "engine/trace/formats/lightcone_file.h"
 
 #include <algorithm>
@@ -144,10 +145,16 @@ void PollRecorder::beginPart(Instant ofWatch)
         handleFileWriteResult(claimed, ofWatch);
         return;
     }
+    const auto file = m_folder.path() / flightPartName(++m_parts);
+    // The part's stream opens the existing file, and so keeps its mode.
+    const auto access = trace::fileAccessOf(m_run.trace()->about());
+    if (const auto created = writeFile(file, {}, access); !created) {
+        handleFileWriteResult(created, ofWatch);
+        return;
+    }
     m_problem.clear();
-    m_part =
-        std::make_unique<PartFile>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
-                                   m_folder.path() / flightPartName(++m_parts));
+    m_part = std::make_unique<PartFile>(
+        PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()), file);
     handleFileWriteResult(m_part->flush(), ofWatch);
 }
 

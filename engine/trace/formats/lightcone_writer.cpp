@@ -1,4 +1,5 @@
 #include "engine/core/output_file.h"
+#include "engine/trace/file_access.h"
 #include "engine/trace/formats/about_block.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/event_block.h"
@@ -251,7 +252,7 @@ Result<void> saveLightcone(std::ostream& out, const Trace& trace, EventId last,
 Result<void> saveLightcone(const std::string& path, const Trace& trace, EventId last,
                            const SaveOptions& options)
 {
-    auto file = OutputFile::open(path);
+    auto file = OutputFile::open(path, fileAccessOf(trace.about()));
     if (!file) {
         return file.error();
     }

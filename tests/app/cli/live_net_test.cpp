@@ -94,6 +94,31 @@ TEST_F(LiveCliTest, ASubcommandReplacesItsOwnEarlierOutput)
     expectComplaint("run raft --record " + at("watched.lightcone"), "'run' did not record");
 }
 
+TEST_F(LiveCliTest, FilesOfARealClusterArePrivateAndThoseOfASimulationAreNot)
+{
+    const auto modeAfter = [&](const std::string& words, const std::string& name) {
+        const auto outcome = cli(words + " " + at(name), "umask 022; ");
+        EXPECT_EQ(outcome.status, 0) << words << "\n" << outcome.err;
+        return static_cast<int>(std::filesystem::status(at(name)).permissions());
+    };
+    const auto& control = cluster->members.front().control;
+    put("all.snapshot", "");
+    std::filesystem::permissions(at("all.snapshot"), std::filesystem::perms(0644));
+    EXPECT_EQ(modeAfter("snapshot " + control, "all.snapshot"), 0600);
+    EXPECT_EQ(modeAfter("load " + addresses + " --operations 20 --history", "seen.edn"), 0600);
+    EXPECT_EQ(modeAfter("watch " + control + " --for 1s --record", "real.lightcone"), 0600);
+    EXPECT_EQ(modeAfter("run " + at("election.scenario") + " --record", "own.lightcone"), 0644);
+    for (const auto& [run, mode] : {std::pair("real", 0600), std::pair("own", 0644)}) {
+        const auto trace = " " + at(run + std::string(".lightcone"));
+        for (const auto* extension : {".json", ".html", ".svg"}) {
+            EXPECT_EQ(modeAfter("export" + trace + " -o", run + std::string(extension)), mode);
+        }
+        for (const std::string verb : {"explain", "show", "operations", "stats"}) {
+            EXPECT_EQ(modeAfter(verb + trace + " -o", verb + "-" + run), mode) << verb;
+        }
+    }
+}
+
 TEST_F(LiveCliTest, WatchTellsEachEpisodeOnce)
 {
     const auto answered = boost::json::parse(cli("request " + addresses + " put x 1 --json").out);

@@ -88,6 +88,31 @@ TEST_F(OutputFileTest, KeepsPermissions)
     EXPECT_EQ(fs::status(path).permissions(), fs::perms::owner_read | fs::perms::owner_write);
 }
 
+TEST_F(OutputFileTest, APrivateFileIsOnlyForItsOwner)
+{
+    const auto mask = ::umask(022);
+    const auto modeOf = [&](const char* name) {
+        return static_cast<int>(fs::status(folder / name).permissions());
+    };
+    for (const auto* name : {"ordinary", "replaced", "linked", "late"}) {
+        EXPECT_TRUE(writeFile(folder / name, "old"));
+    }
+    fs::create_hard_link(folder / "linked", folder / "second name");
+    for (const auto* name : {"new", "replaced", "linked"}) {
+        EXPECT_TRUE(writeFile(folder / name, "secret", FileAccess::Private));
+        EXPECT_EQ(contentOf(folder / name), "secret");
+        EXPECT_EQ(modeOf(name), 0600) << name;
+    }
+    auto late = OutputFile::open(folder / "late").value();
+    late.makePrivate();
+    EXPECT_EQ(modeOf("late"), 0644) << "the old file is unchanged until the new one is complete";
+    EXPECT_TRUE(late.finish());
+    EXPECT_EQ(modeOf("late"), 0600);
+    EXPECT_EQ(modeOf("second name"), 0600);
+    EXPECT_EQ(modeOf("ordinary"), 0644);
+    ::umask(mask);
+}
+
 TEST_F(OutputFileTest, KeepsTheAccessList)
 {
     // The kernel's format: a version, then a tag, rights and an id for the owner, the user 61001,

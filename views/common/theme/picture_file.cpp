@@ -1,7 +1,5 @@
 #include "views/common/theme/picture_file.h"
 
-#include "engine/core/output_file.h"
-
 #include <QBuffer>
 #include <QFileInfo>
 #include <QImage>
@@ -22,12 +20,14 @@ Error cannotDraw(const QString& path)
     return Error{"the picture cannot be drawn at this size", path.toStdString()};
 }
 
-Result<void> write(const QString& path, const QByteArray& bytes)
+Result<void> write(const QString& path, const QByteArray& bytes, FileAccess access)
 {
-    return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())});
+    return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())},
+                     access);
 }
 
-Result<void> writePng(const QString& path, QSizeF size, const PaintFunction& paint)
+Result<void> writePng(const QString& path, QSizeF size, const PaintFunction& paint,
+                      FileAccess access)
 {
     QImage image((size * sharpness).toSize(), QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(sharpness);
@@ -36,10 +36,11 @@ Result<void> writePng(const QString& path, QSizeF size, const PaintFunction& pai
     paint(painter);
     painter.end();
     QBuffer picture;
-    return image.save(&picture, "PNG") ? write(path, picture.data()) : cannotDraw(path);
+    return image.save(&picture, "PNG") ? write(path, picture.data(), access) : cannotDraw(path);
 }
 
-Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& paint)
+Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& paint,
+                      FileAccess access)
 {
     QBuffer picture;
     QSvgGenerator generator;
@@ -56,12 +57,13 @@ Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& pai
     // Disable ligatures. SVG viewers choose the glyphs themselves, and would merge "==" into one.
     auto text = picture.data();
     text.replace(text.indexOf("<svg "), 5, "<svg style=\"font-variant-ligatures:none\" ");
-    return write(path, text);
+    return write(path, text, access);
 }
 
 } // namespace
 
-Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages)
+Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages,
+                      FileAccess access)
 {
     QBuffer picture;
     picture.open(QIODevice::WriteOnly);
@@ -77,7 +79,7 @@ Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintF
         }
         paint(painter);
     }
-    return painter.end() ? write(path, picture.data()) : cannotDraw(path);
+    return painter.end() ? write(path, picture.data(), access) : cannotDraw(path);
 }
 
 bool isPictureExtension(const QString& ending)
@@ -86,17 +88,18 @@ bool isPictureExtension(const QString& ending)
         || ending == QStringLiteral("pdf");
 }
 
-Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint)
+Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint,
+                          FileAccess access)
 {
     const auto ending = QFileInfo(path).suffix().toLower();
     if (ending == QStringLiteral("png")) {
-        return writePng(path, size, paint);
+        return writePng(path, size, paint, access);
     }
     if (ending == QStringLiteral("pdf")) {
-        return writePdf(path, size, {paint});
+        return writePdf(path, size, {paint}, access);
     }
     if (ending == QStringLiteral("svg")) {
-        return writeSvg(path, size, paint);
+        return writeSvg(path, size, paint, access);
     }
     return fail(path.toStdString()
                 + " cannot be written as a picture: its name must end in .png, .pdf or .svg.");

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/core/error.h"
+#include "engine/core/output_file.h"
 
 #include <QSizeF>
 #include <QString>
@@ -17,10 +17,12 @@ using PaintFunction = std::function<void(QPainter&)>;
 
 /// Writes a picture as SVG, PNG (at double size) or PDF, depending on the file's extension. The
 /// error lists the extensions or says why the file cannot be written.
-Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint);
+Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint,
+                          FileAccess = FileAccess::Ordinary);
 
 /// Writes a PDF with one page of the given size for each picture.
-Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages);
+Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages,
+                      FileAccess = FileAccess::Ordinary);
 
 /// Returns true for "svg", "png" and "pdf".
 bool isPictureExtension(const QString& ending);

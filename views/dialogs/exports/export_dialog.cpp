@@ -2,6 +2,7 @@
 
 #include "engine/analysis/query/query.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/file_access.h"
 #include "views/common/run/queries/query_completer.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
@@ -355,8 +356,9 @@ void ExportDialog::write()
         }
         return;
     }
-    startJob(makeJob(path), [this, path](const ExportOutput& product) {
-        finish(writeExportOutput(product, m_theme, path), path, product.warning);
+    const auto access = common::run::fileAccessOf(m_run);
+    startJob(makeJob(path), [this, path, access](const ExportOutput& product) {
+        finish(writeExportOutput(product, m_theme, path, access), path, product.warning);
     });
 }
 

@@ -57,10 +57,11 @@ void copyToClipboard(const ExportOutput& product)
 }
 
 Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
-                               const QString& path)
+                               const QString& path, FileAccess access)
 {
     if (product.pages.empty()) {
-        return product.text.empty() ? Result<void>() : writeFile(path.toStdString(), product.text);
+        return product.text.empty() ? Result<void>()
+                                    : writeFile(path.toStdString(), product.text, access);
     }
     common::theme::Painter painter(theme);
     const QSizeF size(product.pages.front().width, product.pages.front().height);
@@ -71,8 +72,8 @@ Result<void> writeExportOutput(const ExportOutput& product, const common::theme:
             painter.paint(out, drawing);
         });
     }
-    return pages.size() == 1 ? common::theme::writePicture(path, size, pages.front())
-                             : common::theme::writePdf(path, size, pages);
+    return pages.size() == 1 ? common::theme::writePicture(path, size, pages.front(), access)
+                             : common::theme::writePdf(path, size, pages, access);
 }
 
 BackgroundJob::BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,

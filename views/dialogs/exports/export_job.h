@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/error.h"
+#include "engine/core/output_file.h"
 #include "engine/core/progress.h"
 #include "engine/render/drawing/drawing.h"
 #include "views/common/theme/theme.h"
@@ -35,7 +36,7 @@ void copyToClipboard(const ExportOutput& product);
 
 /// Writes the text, or the pages in the format that the path's extension names.
 Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
-                               const QString& path);
+                               const QString& path, FileAccess);
 
 /// Runs a job on its own thread, and deletes itself when the job is done. Only the parent ever
 /// waits for the thread, so a dialog closes at once, even during a long job.

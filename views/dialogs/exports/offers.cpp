@@ -4,6 +4,7 @@
 
 #include "engine/analysis/query/query.h"
 #include "engine/core/output_file.h"
+#include "engine/trace/file_access.h"
 #include "engine/trace/formats/format.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
@@ -94,7 +95,7 @@ Result<ExportOutput> exportEvents(const trace::TracePtr& trace, const trace::Sta
                 .arg(common::run::EventFormatter::countText(written), choice.format.title,
                      common::run::EventFormatter::countText(maximum));
     };
-    auto out = OutputFile::open(choice.path);
+    auto out = OutputFile::open(choice.path, trace::fileAccessOf(trace->about()));
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
     return done ? Result<ExportOutput>(product) : done.error();
 }

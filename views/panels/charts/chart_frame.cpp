@@ -158,16 +158,19 @@ void ChartFrame::setMenuShown(bool shown)
     m_more->setVisible(shown);
 }
 
-Result<void> ChartFrame::write(const QString& path)
+Result<void> ChartFrame::write(const QString& path, FileAccess access)
 {
     if (QFileInfo(path).suffix().toLower() == QStringLiteral("csv")) {
         m_model->setMeasurements(m_topic, m_left, m_right);
-        return writeFile(path.toStdString(), m_model->csv().toStdString());
+        return writeFile(path.toStdString(), m_model->csv().toStdString(), access);
     }
     setMenuShown(false);
-    const auto done = common::theme::writePicture(path, size(), [this](QPainter& painter) {
-        render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
-    });
+    const auto done = common::theme::writePicture(
+        path, size(),
+        [this](QPainter& painter) {
+            render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
+        },
+        access);
     setMenuShown(true);
     return done;
 }

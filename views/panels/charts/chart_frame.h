@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/core/output_file.h"
 #include "views/common/theme/theme.h"
 #include "views/panels/charts/node_share_bars.h"
 #include "views/panels/charts/plot_model.h"
@@ -28,7 +29,7 @@ public:
     void setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band);
 
     /// Writes the chart in the format that the file's extension names: png, svg, pdf or csv.
-    Result<void> write(const QString& path);
+    Result<void> write(const QString& path, FileAccess = FileAccess::Ordinary);
 
     /// Shows or hides the menu button. Exported pictures hide it.
     void setMenuShown(bool shown);

@@ -3,6 +3,7 @@
 #include "engine/core/output_file.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/file_access.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/keys.h"
 #include "views/common/theme/picture_file.h"
@@ -436,16 +437,21 @@ Result<void> ChartsView::write(const QString& path)
         return fail(
             tr("The charts have not been computed yet. Show them, and try again.").toStdString());
     }
+    const auto access = common::run::fileAccessOf(m_run);
     if (QFileInfo(path).suffix().toLower() != QStringLiteral("csv")) {
         const auto showMenus = [this](bool shown) {
             std::ranges::for_each(m_panels,
                                   [shown](ChartFrame* panel) { panel->setMenuShown(shown); });
         };
         showMenus(false);
-        auto done = common::theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {
-            painter.fillRect(m_canvas->rect(), m_theme.colorOf(ColorRole::Panel));
-            m_canvas->render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
-        });
+        auto done = common::theme::writePicture(
+            path, m_canvas->size(),
+            [this](QPainter& painter) {
+                painter.fillRect(m_canvas->rect(), m_theme.colorOf(ColorRole::Panel));
+                m_canvas->render(&painter, QPoint(), QRegion(),
+                                 DrawWindowBackground | DrawChildren);
+            },
+            access);
         showMenus(true);
         return done;
     }
@@ -456,7 +462,7 @@ Result<void> ChartsView::write(const QString& path)
         text += (text.isEmpty() ? QString() : QStringLiteral("\r\n"))
             + ChartFormatter::title(panel->topic()) + QStringLiteral("\r\n") + model.csv();
     }
-    return writeFile(path.toStdString(), text.toStdString());
+    return writeFile(path.toStdString(), text.toStdString(), access);
 }
 
 } // namespace lightcone::panels::charts

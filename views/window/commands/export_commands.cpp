@@ -1,5 +1,6 @@
 #include "views/window/commands/export_commands.h"
 
+#include "views/common/run/file_access.h"
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/panels/charts/chart_frame.h"
 #include "views/panels/charts/chart_topic.h"
@@ -107,8 +108,9 @@ void ExportCommands::askExportOfChart(panels::charts::ChartFrame* chart)
                 }
                 return kept ? kept->grab().toImage() : QImage();
             },
-            [kept](const QString& path) -> Result<void> {
-                return kept ? kept->write(path) : fail(tr("This chart was closed.").toStdString());
+            [this, kept](const QString& path) -> Result<void> {
+                return kept ? kept->write(path, common::run::fileAccessOf(m_shared.run))
+                            : fail(tr("This chart was closed.").toStdString());
             })});
     }
     dialog.selectOffer(title);

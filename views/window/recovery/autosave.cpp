@@ -4,6 +4,7 @@
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/saving/typed_text.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/file_access.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
@@ -79,6 +80,7 @@ Autosave::SaveJob Autosave::currentJob() const
         && std::ranges::all_of(snapshot.branches,
                                [](const auto& each) { return each.abilities.repeat; });
     order.content.recorded = !order.content.simulated && !can.grow;
+    order.content.access = common::run::fileAccessOf(m_run);
     order.hasUnsavedText = m_files->hasUnsavedText();
     order.mayHaveWork = order.content.recorded
         ? std::ranges::count(m_files->unsaved().unsavedBranches(m_run), snapshot.current,

@@ -42,7 +42,7 @@ Result<std::unique_ptr<session::Session>> sessionOfCopy(const UnsavedCopy& copy,
     return session::restoredSession(std::move(*branches));
 }
 
-Result<void> saveRecordingOfCopy(const UnsavedCopy& copy, const QString& path)
+Result<void> saveRecordingOfCopy(const UnsavedCopy& copy, const QString& path, FileAccess access)
 {
     QFile in(copy.recordingFile());
     const auto bytes = in.open(QIODevice::ReadOnly) ? in.readAll() : QByteArray();
@@ -50,7 +50,8 @@ Result<void> saveRecordingOfCopy(const UnsavedCopy& copy, const QString& path)
         return Error{"cannot be read: " + in.errorString().toStdString(),
                      in.fileName().toStdString()};
     }
-    return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())});
+    return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())},
+                     access);
 }
 
 } // namespace
@@ -222,8 +223,9 @@ void RecoveryDialog::saveAs()
     if (path.isEmpty()) {
         return;
     }
-    const auto written = content.recorded ? saveRecordingOfCopy(*selectedCopy()->copy, path)
-                                          : writeFile(path.toStdString(), content.session);
+    const auto written = content.recorded
+        ? saveRecordingOfCopy(*selectedCopy()->copy, path, content.access)
+        : writeFile(path.toStdString(), content.session, content.access);
     if (!written) {
         m_detail->setText(common::run::errorText(written.error()));
         return;

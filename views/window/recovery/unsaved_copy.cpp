@@ -121,15 +121,14 @@ Result<void> UnsavedCopy::write(const Content& content)
                             {"sessionSha256", content.sessionFile.checksum},
                             {"recorded", content.recorded},
                             {"simulated", content.simulated},
+                            {"private", content.access == FileAccess::Private},
                             {"sha256", checksumOf(bytes)}};
     bytes += copyTrailer + QJsonDocument(about).toJson(QJsonDocument::Compact) + '\n';
     if (bytes.size() > maxCopyBytes) {
         return fail("the session exceeds the 64 MiB limit for autosave");
     }
-    auto written = writeFile(file().toStdString(), bytes.toStdString());
-    QFile::setPermissions(file(), ownerOnly);
     QFile::setPermissions(recordingFile(), ownerOnly);
-    return written;
+    return writeFile(file().toStdString(), bytes.toStdString(), FileAccess::Private);
 }
 
 UnsavedCopy::Content UnsavedCopy::read() const
@@ -151,7 +150,9 @@ UnsavedCopy::Content UnsavedCopy::read() const
             about["path"].toString(),
             {about["sessionPath"].toString(), about["sessionSha256"].toString()},
             about["simulated"].toBool(),
-            about["recorded"].toBool()};
+            about["recorded"].toBool(),
+            about["private"].toBool(!about["simulated"].toBool()) ? FileAccess::Private
+                                                                  : FileAccess::Ordinary};
 }
 
 Result<void> UnsavedCopy::remove()

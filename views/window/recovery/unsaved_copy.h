@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/core/error.h"
+#include "engine/core/output_file.h"
 #include "views/window/commands/opening/file_commands.h"
 
 #include <QDateTime>
@@ -30,6 +30,7 @@ public:
         SessionFile sessionFile{};
         bool simulated = true; ///< if false, the scenario starts real processes
         bool recorded = false; ///< true if the work is in recordingFile(), not in `session`
+        FileAccess access = FileAccess::Private; ///< for a file that the user saves from this copy
         /// True if only a part of `session` is left, and the other members are unknown.
         bool damaged = false;
         friend bool operator==(const Content&, const Content&) = default;

@@ -11,6 +11,7 @@
 #include "engine/session/watching/live_saving.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/file_access.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/stepping/manual_stepper.h"
@@ -444,7 +445,9 @@ bool FileCommands::saveSession(bool askName)
     if (text && path.isEmpty()) {
         return false;
     }
-    const auto written = text ? writeFile(path.toStdString(), *text) : text.error();
+    const auto written = text
+        ? writeFile(path.toStdString(), *text, common::run::fileAccessOf(m_shared.run))
+        : text.error();
     if (!written) {
         QMessageBox::warning(&m_window, title, common::run::errorText(written.error()));
         return false;

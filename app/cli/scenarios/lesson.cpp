@@ -103,23 +103,16 @@ void tell(const session::Recording& recording, const std::string& title, const O
     }
 }
 
-using Diagnostics = std::vector<scenario::parser::ExerciseDiagnostic>;
-
-/// Prints the diagnostics of a lesson, and returns the exit status.
-int reportDiagnostics(const Diagnostics& diagnostics, const std::string& file)
+/// Prints a warning for each rename that matches nothing. Such a rename does not fail the lesson.
+void warnOfRenames(const scenario::parser::Scenario& lesson, const session::Recording& recording,
+                   const std::string& file)
 {
-    for (const auto& diagnostic : diagnostics) {
-        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text()
+    const auto unmatched = lessons::unmatchedRenames(lesson, recording, resources() / "scenarios",
+                                                     ProgressLine(file).progress());
+    for (const auto& each : unmatched) {
+        std::cerr << "lightcone-cli: " << Error{"warning: " + each.text, file, each.line}.text()
                   << '\n';
     }
-    return diagnostics.empty() ? exitSuccess : exitFailed;
-}
-
-Diagnostics diagnoseRenames(const scenario::parser::Scenario& lesson,
-                            const session::Recording& recording, const std::string& file)
-{
-    return lessons::unmatchedRenames(lesson, recording, resources() / "scenarios",
-                                     ProgressLine(file).progress());
 }
 
 /// Prints a lesson about a real system from the trace that ships with the lesson. Starts no
@@ -133,9 +126,10 @@ int tellRealLesson(const session::RealSystemLesson& lesson, const std::string& l
         refuse("expected a trace of a real system", file);
     }
     tell(recording, lesson.scenario.title, given, narration);
-    return given.has("offers")
-        ? reportDiagnostics(diagnoseRenames(lesson.scenario, recording, lessonFile), lessonFile)
-        : exitSuccess;
+    if (given.has("offers")) {
+        warnOfRenames(lesson.scenario, recording, lessonFile);
+    }
+    return exitSuccess;
 }
 
 } // namespace
@@ -148,9 +142,10 @@ int printLesson(const Arguments& arguments)
                 "the language of the texts: en, or one that the scenario is translated to (zh_CN)")(
         "json", "print a JSON object with texts, longestWait and seconds")(
         "offers",
-        "also run the lesson's tries, solutions and controls, and fail if any of them fails, or if "
-        "a rename matches nothing")("session", options::value<std::vector<std::string>>(),
-                                    "grade these saved sessions, or folders of sessions, instead")(
+        "also run the lesson's tries, solutions and controls, and fail if any of them fails; warn "
+        "of renames that match nothing")(
+        "session", options::value<std::vector<std::string>>(),
+        "grade these saved sessions, or folders of sessions, instead")(
         "csv", "with --session: a table with a row for each session");
     given.addPositionalList("scenario");
     given.parse(arguments);
@@ -178,15 +173,19 @@ int printLesson(const Arguments& arguments)
     }
     const auto recording = required(session::recordScenario(plan, ProgressLine(file).progress()));
     tell(recording, plan->scenario.title, given, narration);
-    Diagnostics diagnostics;
+    std::vector<scenario::parser::ExerciseDiagnostic> diagnostics;
     for (const auto& failure : recording.run->failures()) {
         diagnostics.push_back({failure.line, failure.sentence()});
     }
     if (given.has("offers")) {
         diagnostics.append_range(lessons::diagnoseOffers(plan, ProgressLine(file).progress()));
-        diagnostics.append_range(diagnoseRenames(plan->scenario, recording, file));
+        warnOfRenames(plan->scenario, recording, file);
     }
-    return reportDiagnostics(diagnostics, file);
+    for (const auto& diagnostic : diagnostics) {
+        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text()
+                  << '\n';
+    }
+    return diagnostics.empty() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

@@ -152,15 +152,15 @@ TEST_F(LessonVerb, GradesAFolderAsATable)
     expectComplaint("lesson " + at("class/lesson.scenario") + " --csv", "--csv needs --session");
 }
 
-TEST_F(LessonVerb, ARenameThatMatchesNothingFailsOnlyTheOffers)
+TEST_F(LessonVerb, TheOffersWarnOfARenameThatMatchesNothing)
 {
     put("right.scenario", "cluster raft\nrename word \"crashed\" \"off\"\nsay \"a\"\n");
-    EXPECT_EQ(cli("lesson --offers " + at("right.scenario")).status, 0);
+    EXPECT_EQ(cli("lesson --offers " + at("right.scenario")).err, "");
     put("wrong.scenario", "cluster raft\nrename word \"crashd\" \"off\"\nsay \"a\"\n");
     const auto offers = cli("lesson --offers " + at("wrong.scenario"));
-    EXPECT_EQ(offers.status, 1);
+    EXPECT_EQ(offers.status, 0);
     EXPECT_THAT(offers.err, testing::AllOf(HasSubstr("wrong.scenario:2:"), HasSubstr("crashd")));
-    EXPECT_EQ(cli("lesson " + at("wrong.scenario")).status, 0);
+    EXPECT_EQ(cli("lesson " + at("wrong.scenario")).err, "");
 }
 
 TEST_F(LessonVerb, ATypoFailsTheOffersAndWarnsElsewhere)

@@ -45,9 +45,9 @@ std::vector<node::ParameterCard> parameterCards()
          .range = {"electionTimeoutLow", 24h}},
         {.name = "heartbeat", .text = "The leader's heartbeat interval.", .range = {1us, 24h}},
         {.name = "preVote",
-         .text = "Whether a proposer runs a pre-vote before it tries to become leader. A proposer "
-                 "that is catching up always does.",
-         .live = "true"},
+         .text =
+             "Whether a proposer runs a pre-vote before it tries to become leader (mode=multi). "
+             "Otherwise a node that receives no messages deposes every leader."},
         {.name = "retry",
          .text = "How long a node waits for a response before it resends a message.",
          .range = {1us, 24h}},

@@ -17,8 +17,7 @@ void describeNodes(node::Pictures& pictures)
                            {{"ballot", "!ballot", ""},
                             {"ballot", "member=learner", ""},
                             {"timer.election", "role=follower", "election"},
-                            {"timer.backOff", "", "backOff"},
-                            {"newRun.preVote", "", "true"}});
+                            {"timer.backOff", "", "backOff"}});
     pictures.facts = {
         {"", "role=preparing and votes.size=0|1", "seeks promises"},
         {"", "role=preparing", "{votes.size} of {quorum} promises"},

@@ -87,7 +87,7 @@ struct Parameters
     Mistake mistake = Mistake::None;
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
-    bool preVote = false;
+    bool preVote = true;
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, nodes, proposers, acceptors, learners, quorums, q1, q2, columns,

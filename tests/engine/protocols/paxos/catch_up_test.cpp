@@ -1,6 +1,8 @@
 #include "tests/engine/protocols/paxos/cluster.h"
 #include "tests/support/absence.h"
+#include "tests/support/recovery.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 namespace lightcone::protocols::paxos {
@@ -101,7 +103,7 @@ TEST(PreVote, NoFollowerDeposesTheLeader)
 
 TEST(PreVote, ChangesNothingUntilAQuorumMissesALeader)
 {
-    Process asker(1, Parameters{.preVote = true});
+    Process asker(1, Parameters{});
     asker.receive(2, Heartbeat{2, 0, 1});
     asker.wait(300ms);
     asker.fire(Timer::Election);
@@ -116,7 +118,7 @@ TEST(PreVote, ChangesNothingUntilAQuorumMissesALeader)
 
 TEST(PreVote, EndsWhenTheLeaderIsHeard)
 {
-    Process asker(1, Parameters{.preVote = true});
+    Process asker(1, Parameters{});
     asker.fire(Timer::Election);
     asker.receive(2, Heartbeat{2, 0, 1});
     asker.fire(Timer::Election);
@@ -161,13 +163,46 @@ TEST(PreVote, IsAnsweredOnlyWithoutALeader)
     EXPECT_TRUE(acceptor.written<Pledge>().empty());
 }
 
-TEST(PreVotes, AreWrittenByNewRunThoughTheyAreNoDefault)
+/// Returns how many of 500 requests succeed while n5 receives no messages from the other nodes.
+std::size_t successesBesideADeafNode(const std::string& settings)
 {
-    EXPECT_FALSE(Parameters{}.preVote);
-    const auto& rows = paxosProtocol().card().pictures.fields;
-    const auto row = std::ranges::find(rows, "newRun.preVote", &node::WordsCard::name);
-    ASSERT_NE(row, rows.end());
-    EXPECT_EQ(row->words, "true");
+    const auto replies = test::usefulRepliesOf("cluster paxos clients=4 " + settings + R"(
+run 1s
+load loop=open arrivals=even rate=100/s
+cut n1 -> n5
+cut n2 -> n5
+cut n3 -> n5
+cut n4 -> n5
+run 5s
+)");
+    EXPECT_THAT(replies.failures, testing::IsEmpty());
+    return replies.times.size();
+}
+
+TEST(PreVote, KeepsADeafNodeFromStoppingTheServiceByDefault)
+{
+    for (int seed = 1; seed <= 8; ++seed) { // In some of these runs, n5 is the leader at first.
+        EXPECT_GT(successesBesideADeafNode("seed=" + std::to_string(seed)), 490U) << seed;
+    }
+    EXPECT_LT(successesBesideADeafNode("preVote=false"), 250U);
+}
+
+TEST(PreVote, IsNotUsedForASingleDecree)
+{
+    Process proposer(1, Parameters{.mode = Mode::Single, .preVote = true});
+    proposer.ask(Propose{"blue"});
+    EXPECT_EQ(proposer.sentTo<Prepare>(2).value().ballot, 1U);
+}
+
+TEST(PreVote, IsAnsweredByAnAcceptorThatRunsNoneItself)
+{
+    Process acceptor(3, Parameters{.preVote = false});
+    acceptor.receive(2, Heartbeat{2, 0, 1});
+    acceptor.receive(1, Prepare{preVoteBallot, 1});
+    EXPECT_FALSE(acceptor.sentTo<Nack>(1));
+    acceptor.wait(300ms);
+    acceptor.receive(1, Prepare{preVoteBallot, 1});
+    EXPECT_EQ(acceptor.sentTo<Nack>(1).value().ballot, preVoteBallot);
 }
 
 } // namespace

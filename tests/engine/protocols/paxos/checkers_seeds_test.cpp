@@ -51,7 +51,7 @@ struct Comparison
 Comparison compare(Mistake mistake, const std::string& invariant, std::uint64_t count)
 {
     const test::NotingProtocol<Paxos> noting;
-    Parameters parameters;
+    auto parameters = multi();
     parameters.mistake = mistake;
     parameters.snapshotThreshold = 20;
     test::SeedPlan plan;

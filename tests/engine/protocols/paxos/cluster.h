@@ -25,9 +25,10 @@ inline Parameters single()
     return parameters;
 }
 
+/// Multi-Paxos as in the papers: an election timeout begins a ballot at once.
 inline Parameters multi()
 {
-    return {};
+    return {.preVote = false};
 }
 
 /// A simulated cluster that checks every invariant after every step.

@@ -165,6 +165,7 @@ void varyLog(SeedPlan& plan, Dice& dice)
     parameters.snapshotThreshold =
         dice.chance(0.5) ? 1 + static_cast<std::uint32_t>(dice.below(30)) : 0;
     parameters.snapshotChunk = 8 + static_cast<std::uint32_t>(dice.below(200));
+    parameters.preVote = dice.chance(0.5);
     plan.setup = setupOf(parameters);
 }
 
@@ -187,6 +188,7 @@ void varyRoles(SeedPlan& plan, Dice& dice)
     if (parameters.mode == Mode::Multi) {
         parameters.snapshotThreshold = static_cast<std::uint32_t>(dice.below(30));
         parameters.snapshotChunk = 8 + static_cast<std::uint32_t>(dice.below(200));
+        parameters.preVote = dice.chance(0.5);
     }
     plan.setup = setupOf(parameters);
 }
@@ -210,15 +212,9 @@ TEST(PaxosSeeds, NarrowLinksAndClosingConnections)
     test::runSeeds(test::onNarrowLinks<Paxos>(plan), 100, 70'001);
 }
 
-TEST(PaxosSeeds, WithPreVote)
+TEST(PaxosSeeds, ALogWithoutPreVote)
 {
-    auto parameters = withNodes(7);
-    parameters.preVote = true;
-    auto plan = planOf(parameters);
-    plan.vary = varyLog;
-    test::runSeeds(plan, 60, 80'001);
-    plan.vary = varyRoles;
-    test::runSeeds(plan, 60, 90'001);
+    test::runSeeds(planOf(multi()), 120, 80'001);
 }
 
 TEST(PaxosSeeds, ALogOnAGrid)

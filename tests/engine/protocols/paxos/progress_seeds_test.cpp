@@ -26,9 +26,14 @@ TEST(PaxosProgress, ALog)
     test::checkProgress(progressPlan("snapshotThreshold=50"), 30);
 }
 
-TEST(PaxosProgress, WithPreVoteAndALease)
+TEST(PaxosProgress, WithoutPreVote)
 {
-    test::checkProgress(progressPlan("preVote=true reads=lease leaseDriftBound=1.5"), 30);
+    test::checkProgress(progressPlan("preVote=false snapshotThreshold=50"), 30);
+}
+
+TEST(PaxosProgress, WithALease)
+{
+    test::checkProgress(progressPlan("reads=lease leaseDriftBound=1.5"), 30);
 }
 
 TEST(PaxosProgress, NodesWithRolesOfTheirOwn)

@@ -17,9 +17,14 @@ TEST(PaxosOverload, RecoversByDefault)
     test::expectRecovery(overloadPlan("nodes=3"));
 }
 
-TEST(PaxosOverload, RecoversWithPreVotes)
+TEST(PaxosOverload, RecoversWithFiveNodes)
 {
-    test::expectRecovery(overloadPlan("nodes=5 preVote=true"));
+    test::expectRecovery(overloadPlan("nodes=5"));
+}
+
+TEST(PaxosOverload, RecoversWithoutPreVotes)
+{
+    test::expectRecovery(overloadPlan("nodes=3 preVote=false"));
 }
 
 TEST(PaxosOverload, RecoversWithLeases)
@@ -42,7 +47,7 @@ TEST(PaxosOverload, RecoversWithLargeValuesOnlyWithFlowControl)
 {
     const auto failuresWith = [](const std::string& settings) {
         return test::failedRecoveries(
-            overloadPlan("nodes=3 preVote=true " + settings, "mix=put:1 keys=20 length=10000"), 3);
+            overloadPlan("nodes=3 " + settings, "mix=put:1 keys=20 length=10000"), 3);
     };
     EXPECT_THAT(failuresWith(""), testing::IsEmpty());
     EXPECT_THAT(failuresWith("catchUpWindow=0"), testing::Not(testing::IsEmpty()));
@@ -51,7 +56,7 @@ TEST(PaxosOverload, RecoversWithLargeValuesOnlyWithFlowControl)
 TEST(PaxosOverload, OneNarrowSecondLeavesNoBacklog)
 {
     const auto replies = test::usefulRepliesOf(R"(
-cluster paxos nodes=3 clients=32 bandwidth=1MB/s preVote=true
+cluster paxos nodes=3 clients=32 bandwidth=1MB/s
 run 1s
 load loop=open rate=50/s mix="put:1" keys=20 length=10000
 run 1s
@@ -67,7 +72,7 @@ expect max(lastApplied) > 700
 TEST(PaxosOverload, AProposerThatIsBehindLetsTheQueueOfPromisesDrain)
 {
     const auto replies = test::usefulRepliesOf(R"(
-cluster paxos bandwidth=100kB/s nodes=4 quorums=grid columns=2 clients=64 seed=15
+cluster paxos bandwidth=100kB/s nodes=4 quorums=grid columns=2 preVote=false clients=64 seed=15
 at 500ms load loop=open arrivals=even rate=25/s mix=put:1 keys=20 length=2000
 at 1.118s isolate n1
 at 1.515s load loop=open arrivals=even rate=100/s mix=put:1 keys=20 length=2000
@@ -81,7 +86,7 @@ at 11s stop
 TEST(PaxosOverload, ANewLeaderIsHeardWhileItTellsEveryoneALargeBatch)
 {
     const auto replies = test::usefulRepliesOf(R"(
-cluster paxos bandwidth=100kB/s nodes=3 learning=everyone clients=64 seed=55
+cluster paxos bandwidth=100kB/s nodes=3 learning=everyone preVote=false clients=64 seed=55
 at 500ms load loop=open arrivals=even rate=12.2/s mix=put:1 keys=20 length=2000
 at 1.137s load loop=open arrivals=even rate=49/s mix=put:1 keys=20 length=2000
 at 1.802s isolate n1

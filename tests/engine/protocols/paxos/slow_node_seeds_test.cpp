@@ -19,15 +19,26 @@ TEST(PaxosSlowNode, ANeededFollower)
     test::expectNoCollapse({"paxos nodes=3", "follower", "(role == follower and id != sick)"});
 }
 
-TEST(PaxosSlowNode, ASpareFollowerWithPreVotesAndLeases)
+TEST(PaxosSlowNode, ASpareFollowerWithoutPreVotes)
 {
-    test::expectNoWorseThanCrash({"paxos nodes=3 preVote=true reads=lease", "follower", "",
-                                  R"(mix="put:1 get:1" keys=200)"});
+    test::expectNoWorseThanCrash({"paxos nodes=3 preVote=false", "follower"});
 }
 
-TEST(PaxosSlowNode, ANeededFollowerWithPreVotesAndLeases)
+TEST(PaxosSlowNode, ANeededFollowerWithoutPreVotes)
 {
-    test::expectNoCollapse({"paxos nodes=3 preVote=true reads=lease", "follower",
+    test::expectNoCollapse(
+        {"paxos nodes=3 preVote=false", "follower", "(role == follower and id != sick)"});
+}
+
+TEST(PaxosSlowNode, ASpareFollowerWithLeases)
+{
+    test::expectNoWorseThanCrash(
+        {"paxos nodes=3 reads=lease", "follower", "", R"(mix="put:1 get:1" keys=200)"});
+}
+
+TEST(PaxosSlowNode, ANeededFollowerWithLeases)
+{
+    test::expectNoCollapse({"paxos nodes=3 reads=lease", "follower",
                             "(role == follower and id != sick)", R"(mix="put:1 get:1" keys=200)"});
 }
 
@@ -61,8 +72,7 @@ TEST(PaxosSlowNode, TheLeaderBesideACrashedFollower)
 TEST(PaxosSlowNode, TheLastAcceptorServesTheWholeLoadInBatches)
 {
     const auto repliesWith = [](const std::string& settings) {
-        return test::usefulRepliesOf("cluster paxos " + settings
-                                     + R"( nodes=3 clients=60 preVote=true
+        return test::usefulRepliesOf("cluster paxos " + settings + R"( nodes=3 clients=60
 load loop=open rate=100/s mix=put:1
 at 1s let sick = follower
 cpu sick slow=20ms
@@ -79,7 +89,7 @@ TEST(PaxosSlowNode, AHastyDistantProposerLeavesTheMajorityServing)
 {
     const auto successesWith = [](int drift, int seed) {
         return test::usefulRepliesOf(fmt::format(R"(
-cluster paxos preVote=true nodes=3 clients=16 seed={}
+cluster paxos nodes=3 clients=16 seed={}
 clock n3 drift={}
 link n3 n1 latency=70ms
 link n3 n2 latency=70ms
@@ -99,7 +109,7 @@ run 10s
 TEST(PaxosSlowNode, JitterIsNoQueue)
 {
     const auto replies =
-        test::usefulRepliesOf("cluster paxos nodes=3 preVote=true clients=300 latency=20ms..80ms\n"
+        test::usefulRepliesOf("cluster paxos nodes=3 clients=300 latency=20ms..80ms\n"
                               "load loop=open rate=120/s mix=put:1 length=2000\nat 15s stop\n");
     EXPECT_GT(replies.perSecond(std::chrono::seconds(3), std::chrono::seconds(15)), 108);
 }

@@ -128,7 +128,7 @@ TEST(Found, ALostProposalDoesNotCountAfterLaterVotes)
 {
     expectAllHold(R"(
 cluster paxos q1=1 learning=everyone electionTimeoutLow=60ms electionTimeoutHigh=170ms clients=3
-  seed=2260030000 nodes=3
+  seed=2260030000 nodes=3 preVote=false
 at 0s load rate=200/s keys=10 mix=put:1 duration=600ms
 at 0s partition {n3} {n1 n2}
 at 1s disk n3 slow=1s
@@ -215,6 +215,7 @@ TEST(Found, ALeaderMayAnswerAReadThatOnlyALearnerHasExecuted)
 {
     expectAllHold(R"(
 cluster paxos nodes=4 learning=everyone reads=lease proposers=n1 electionTimeoutLow=60ms
+  preVote=false
   electionTimeoutHigh=170ms clientTimeout=30ms clients=3 latency=1ms loss=10% duplicate=2%
   reorder=5% reorderBy=600ms sync=100us..5ms seed=3820040005
 at 0s load rate=200/s keys=10 mix="put:3 get:3 cas:1 delete:1" duration=100ms

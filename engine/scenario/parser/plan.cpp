@@ -12,6 +12,7 @@
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/scenario/parser/request_repairs.h"
 #include "engine/scenario/parser/stage_director.h"
+#include "engine/scenario/parser/stored_scenario.h"
 #include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/scenario/parser/suggestion.h"
 #include "engine/sim/simulation.h"
@@ -36,9 +37,7 @@ std::vector<std::string> namesOfCards(const std::vector<node::ParameterCard>& ca
     std::vector<std::string> names;
     names.reserve(cards.size() + more.size());
     for (const auto& each : cards) {
-        if (!each.forOldSteps) {
-            names.push_back(each.name);
-        }
+        names.push_back(each.name);
     }
     names.insert(names.end(), more.begin(), more.end());
     return names;
@@ -131,8 +130,7 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
             if (const auto set = parameters.set(setting.key, setting.value); !set) {
                 return settingError(setting, set.error().message, plan.scenario.file);
             }
-        } else if (std::ranges::find(others, setting.key) != others.end()
-                   || (setting.key == sim::oldRepairsSetting && !isRealSystem(plan.scenario))) {
+        } else if (std::ranges::contains(others, setting.key)) {
             const auto done = sim::isSetting(setting.key)
                 ? sim::assign(plan.settings, setting.key, setting.value)
                 : Result<void>();
@@ -423,6 +421,7 @@ Result<PlanPtr> preparePlan(Scenario scenario, const std::vector<Setting>& overr
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(scenario);
     override(plan->scenario.cluster, overrides);
+    plan->notice = dropRetiredSettings(plan->scenario.cluster);
     auto done = findProtocolOf(*plan, known);
     if (done) {
         done = readCluster(*plan, namesOfCards(sim::settingCards()));
@@ -431,7 +430,8 @@ Result<PlanPtr> preparePlan(Scenario scenario, const std::vector<Setting>& overr
         return inFileOf(*plan, done.error());
     }
     plan->about = sim::Simulation(*plan->protocol, plan->setup, plan->settings).about();
-    plan->about.scenario = overrides.empty() ? plan->scenario.text : textOf(plan->scenario, true);
+    const bool isAsWritten = overrides.empty() && plan->notice.empty();
+    plan->about.scenario = isAsWritten ? plan->scenario.text : textOf(plan->scenario, true);
     plan->about.origin = "simulated";
     return withPlannedLines(std::move(plan));
 }

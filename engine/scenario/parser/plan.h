@@ -48,7 +48,8 @@ struct Plan
     std::vector<PlannedLine> lines{}; ///< in order
     std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
     NamedNodes provisionalNames{}; ///< the `let` names used to check lines before the run
-    std::string notice{}; ///< a sentence for the user if a saved session no longer repeats exactly
+    /// Tells the user about retired settings, and that a saved session no longer repeats exactly.
+    std::string notice{};
 };
 
 /// Replaces the protocol's name in the cluster line if the nodes are users' programs. preparePlan()

@@ -6,21 +6,6 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-/// Converts a line and a column to a byte offset in `text`. Columns count code points.
-std::size_t byteOffsetOf(SourcePosition position, std::string_view text)
-{
-    std::size_t offset = 0;
-    for (std::size_t line = 1; line < position.line; ++line) {
-        offset = text.find('\n', offset) + 1;
-    }
-    for (std::size_t column = 1; column < position.column && offset < text.size(); ++column) {
-        do {
-            ++offset;
-        } while (offset < text.size() && (static_cast<unsigned char>(text[offset]) & 0xC0) == 0x80);
-    }
-    return offset;
-}
-
 /// Replaces the node references in `body`, which is the text of `old`, by those of `expected`.
 std::string respelledBody(std::string body, Statement old, Statement expected)
 {
@@ -43,6 +28,20 @@ std::string respelledBody(std::string body, Statement old, Statement expected)
 }
 
 } // namespace
+
+std::size_t byteOffsetOf(SourcePosition position, std::string_view text)
+{
+    std::size_t offset = 0;
+    for (std::size_t line = 1; line < position.line; ++line) {
+        offset = text.find('\n', offset) + 1;
+    }
+    for (std::size_t column = 1; column < position.column && offset < text.size(); ++column) {
+        do {
+            ++offset;
+        } while (offset < text.size() && (static_cast<unsigned char>(text[offset]) & 0xC0) == 0x80);
+    }
+    return offset;
+}
 
 std::string rewriteStatement(const std::string& text, const Line& expected)
 {

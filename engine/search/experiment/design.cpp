@@ -5,6 +5,7 @@
 #include "engine/faults/actions/word_reader.h"
 #include "engine/faults/network/link_model.h"
 #include "engine/scenario/parser/parser.h"
+#include "engine/trace/formats/stored_settings.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -180,6 +181,31 @@ void readDesignLine(faults::actions::LogicalLine sentence, ExperimentDesign& des
     words.expectEnd();
 }
 
+/// Drops the retired settings from the cluster line and from the variations, together with the
+/// lines that refer to them.
+void dropRetiredSettings(ExperimentDesign& design)
+{
+    auto& dropped = design.retiredSettings;
+    const auto drops = [&](const auto& setting) {
+        const bool isRetired =
+            trace::formats::isRetiredSetting(design.cluster.protocol, setting.key);
+        if (isRetired && !std::ranges::contains(dropped, setting.key)) {
+            dropped.push_back(setting.key);
+        }
+        return isRetired;
+    };
+    std::erase_if(design.cluster.settings, drops);
+    std::erase_if(design.variations, drops);
+    std::erase_if(design.lines,
+                  [&](const RunLine& each) { return each.condition && drops(*each.condition); });
+    std::erase_if(design.published, [&](const PublishedValue& each) {
+        return std::ranges::any_of(each.with, drops);
+    });
+    std::erase_if(design.expectations, [&](const Expectation& each) {
+        return std::ranges::any_of(each.with, drops) || std::ranges::any_of(each.than, drops);
+    });
+}
+
 } // namespace
 
 Result<ExperimentDesign> parseDesign(std::string_view text, const std::string& file)
@@ -210,6 +236,7 @@ Result<ExperimentDesign> parseDesign(std::string_view text, const std::string& f
     }
     std::ranges::stable_sort(design.lines, {},
                              [](const RunLine& each) { return each.line.position.line; });
+    dropRetiredSettings(design);
     return design;
 }
 

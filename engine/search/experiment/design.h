@@ -79,6 +79,7 @@ struct ExperimentDesign
     std::vector<Expectation> expectations{};
     /// Acts of the original run that cannot be transferred to other runs.
     std::vector<std::string> leftOut{};
+    std::vector<std::string> retiredSettings{}; ///< those that the file names, and that are ignored
     bool takesProposal = false;
     bool isDelayed = false; ///< true if the faults come 2 s later than in the original run
 };

@@ -157,7 +157,7 @@ private:
         const auto& cluster = *m_run.cluster;
         const ExperimentDesign unchanged{.cluster = cluster.scenario.cluster};
         for (const auto& variable : variablesOf(unchanged, cluster)) {
-            if (!variable.isOffered || isCircumstance(variable)) {
+            if (isCircumstance(variable)) {
                 continue;
             }
             for (const auto& value : otherValuesOf(variable, cluster)) {

@@ -233,6 +233,10 @@ private:
                             {listText(published, m_translate),
                              listText({sources.begin(), sources.end()}, m_translate)}));
         }
+        if (!design.retiredSettings.empty()) {
+            remarks.push_back(m_translate("Settings that no longer exist are ignored: {a}.",
+                                          {listText(design.retiredSettings, m_translate)}));
+        }
         if (!design.leftOut.empty()) {
             remarks.push_back(m_translate("Not transferable to other runs, and left out: {a}.",
                                           {listText(design.leftOut, m_translate)}));

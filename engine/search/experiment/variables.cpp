@@ -143,9 +143,6 @@ std::vector<Variable> singleVariables(const ExperimentDesign& design,
     for (const auto& each : cluster.about.card.parameters) {
         add(Variable::Scope::Protocol, each.name, each.text,
             parameterText(*cluster.about.parameters.find(each.name)));
-        if (each.forOldSteps) {
-            all.back().isOffered = false;
-        }
     }
     for (const auto& each : sim::settingCards()) {
         add(Variable::Scope::World, each.name, each.text,

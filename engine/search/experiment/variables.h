@@ -15,7 +15,6 @@ struct Variable
     node::VariableCard card{};
     std::string text{}; ///< a description in one sentence
     std::string baselineValue{}; ///< the value in the scenario; empty if there is none
-    bool isOffered = true; ///< if false, the variable can only be named in a `vary` line
     std::string zeroMeaning{}; ///< what the value 0 stands for, such as "a majority"; often empty
 };
 

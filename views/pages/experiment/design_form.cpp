@@ -91,10 +91,9 @@ DesignForm::DesignForm(const ExperimentContext& context,
     if (m_design.variations.empty() && m_design.measure.name.empty()) {
         // Preselect the first variable in the protocol card, which is the recommended one. The
         // combo box is sorted, so its first item may be another variable.
-        const auto first =
-            std::ranges::find_if(m_variables, &search::experiment::Variable::isOffered);
         auto& box = *m_rows[0].setting;
-        box.setCurrentIndex(first != m_variables.end() ? box.findData(q(first->card.name)) : 0);
+        box.setCurrentIndex(m_variables.empty() ? 0
+                                                : box.findData(q(m_variables.front().card.name)));
         proposeValues(0);
     }
     refresh();
@@ -141,11 +140,6 @@ void DesignForm::addRow(std::size_t which)
     });
     for (bool hadWords = true; const auto& each : variables) {
         const auto& card = each.card;
-        if (!each.isOffered
-            && !std::ranges::contains(m_design.variations, card.name,
-                                      &search::experiment::Variation::key)) {
-            continue;
-        }
         if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
             box.insertSeparator(box.count());
         }

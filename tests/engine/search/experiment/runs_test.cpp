@@ -329,6 +329,26 @@ TEST(Experiment, EachProtocolProposesValuesThatRun)
     }
 }
 
+TEST(Experiment, DropsRetiredSettingsWithTheLinesThatReferToThem)
+{
+    const auto design = parseDesign("cluster replication release=0.4 seed=3\n"
+                                    "load rate=20/s\n"
+                                    "if dropsDeaf=false at 1s crash n1\n"
+                                    "if nodes=5 at 1s crash n2\n"
+                                    "vary dropsDeaf=true, false\n"
+                                    "vary nodes=3, 5\n"
+                                    "expect result better dropsDeaf=true than dropsDeaf=false\n"
+                                    "expect result better nodes=3 than nodes=5\n",
+                                    {})
+                            .value();
+    EXPECT_THAT(design.retiredSettings, testing::ElementsAre("release", "dropsDeaf"));
+    EXPECT_EQ(toText(design.cluster), "cluster replication seed=3");
+    ASSERT_EQ(design.variations.size(), 1U);
+    EXPECT_EQ(design.variations[0].key, "nodes");
+    EXPECT_EQ(design.lines.size(), 2U);
+    EXPECT_EQ(design.expectations.size(), 1U);
+}
+
 TEST(Transfer, FaultsKeepTheirMeaning)
 {
     Clicked run("cluster raft seed=1\nload loop=open rate=50/s arrivals=even"); // n3 leads

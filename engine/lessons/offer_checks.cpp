@@ -48,12 +48,16 @@ Result<void> checkSyntax(const scenario::parser::Plan& plan, const std::vector<s
 Result<void> checkSolutionSyntax(const scenario::parser::Plan& plan, std::vector<std::string> lines)
 {
     const auto isChoice = [](const auto& line) { return settingIn(line).has_value(); };
-    const auto chosen = scenario::parser::parseScenario(
-        lessonWithLines(plan.scenario, {lines.begin(), std::ranges::find_if_not(lines, isChoice)}));
-    if (!chosen || !choicesIn(chosen->cluster, plan.scenario)) {
-        return fail("expected a choice of one of the lesson's controls after 'set'");
+    const auto afterChoices = std::ranges::find_if_not(lines, isChoice);
+    if (afterChoices != lines.begin()) {
+        auto parsed = scenario::parser::parseScenario(
+            lessonWithLines(plan.scenario, {lines.begin(), afterChoices}));
+        const auto chosen = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
+        if (!chosen || !choicesIn(**chosen, plan)) {
+            return fail("expected a choice of one of the lesson's controls after 'set'");
+        }
     }
-    lines.erase(lines.begin(), std::ranges::find_if_not(lines, isChoice));
+    lines.erase(lines.begin(), afterChoices);
     return checkSyntax(plan, lines);
 }
 

@@ -3,11 +3,13 @@
 #include "engine/lessons/driver.h"
 #include "engine/lessons/tasks/student_branch.h"
 #include "engine/scenario/interpreter/statement.h"
+#include "engine/scenario/parser/stored_scenario.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -42,6 +44,26 @@ Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr&
         belowCluster = text.find('\n', belowCluster) + 1;
     }
     return planOfLessonText(text.insert(belowCluster, "say \"Begin.\"\n"), lesson->scenario.file);
+}
+
+/// A lesson that has been played to its end, where attempts at its tasks begin.
+struct FinishedLesson
+{
+    scenario::parser::PlanPtr plan;
+    std::unique_ptr<LessonDriver> driver;
+};
+
+Result<FinishedLesson> finishLesson(const std::string& text, const std::string& file,
+                                    const Progress& work)
+{
+    const auto plan = planOfLessonText(text, file);
+    const auto reported = plan ? planWithAText(*plan) : plan.error();
+    if (!reported) {
+        return reported.error();
+    }
+    FinishedLesson lesson{*plan, std::make_unique<LessonDriver>(*reported, work)};
+    lesson.driver->finish();
+    return lesson;
 }
 
 /// Adapts the student's actions for replay on the teacher's lesson. If the two lessons end at
@@ -182,26 +204,34 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
                      const std::string& file, const Progress& work)
 {
     const auto branches = session::restoreBranches(session, file, work);
-    const auto reported = branches ? planWithAText(lesson) : branches.error();
-    if (!reported) {
-        return reported.error();
+    if (!branches) {
+        return branches.error();
     }
-    LessonDriver driver(*reported, work);
-    driver.finish();
     Grades grades{std::vector<TaskGrade>(lesson->scenario.exercises.tasks.size()),
                   questionsOf(*lesson)};
     bool belongs = false;
+    // An attempt is replayed with the defaults under which the student made it.
+    std::map<std::string, FinishedLesson> byText;
     for (const auto& branch : *branches) {
-        const auto choices = choicesIn(branch.plan->scenario.cluster, lesson->scenario);
+        const auto text = withFormerDefaultsOf(lesson->scenario, branch.plan->scenario);
+        if (!byText.contains(text)) {
+            auto finished = finishLesson(text, lesson->scenario.file, work);
+            if (!finished) {
+                return finished.error();
+            }
+            byText.emplace(text, std::move(*finished));
+        }
+        const auto& [plan, driver] = byText.at(text);
+        const auto choices = choicesIn(*branch.plan, *plan);
         if (!choices) {
             continue;
         }
         belongs = true;
-        takeAnswers(*lesson, *branch.plan, grades.answers);
-        const auto read = studentBranchOf(branch, *lesson, *choices);
+        takeAnswers(*plan, *branch.plan, grades.answers);
+        const auto read = studentBranchOf(branch, *plan, *choices);
         const auto place = static_cast<std::size_t>(&branch - branches->data());
         const auto done = read
-            ? gradeBranch(driver, lesson->scenario, *read, place, grades.tasks, work)
+            ? gradeBranch(*driver, plan->scenario, *read, place, grades.tasks, work)
             : Result<void>();
         if (!done) {
             return done.error();

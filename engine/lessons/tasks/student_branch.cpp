@@ -1,12 +1,13 @@
 #include "engine/lessons/tasks/student_branch.h"
 
-#include "engine/node/releases.h"
+#include "engine/describe/text.h"
+#include "engine/node/parameters.h"
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/session/replay/act_targets.h"
 #include "engine/session/replay/past_act_reader.h"
+#include "engine/trace/formats/stored_settings.h"
 
 #include <algorithm>
-#include <map>
 #include <span>
 #include <utility>
 
@@ -29,10 +30,16 @@ bool movesTheRun(const Statement& statement)
         || std::holds_alternative<scenario::parser::RunFor>(statement);
 }
 
-/// Removes the time limit of an `until` statement before a comparison, because a run with other
-/// settings relaxes those limits.
-Statement withoutLimit(Statement statement)
+/// Removes what a comparison ignores: the time limit of an `until`, which a run with other settings
+/// relaxes, and the former defaults that were written into the loads of a saved run.
+Statement comparable(Statement statement)
 {
+    if (auto* load =
+            std::get_if<scenario::parser::Load>(std::get_if<scenario::parser::Act>(&statement))) {
+        std::erase_if(load->settings, [](const scenario::parser::Setting& each) {
+            return trace::formats::isFormerLoadDefault({each.key, each.value});
+        });
+    }
     const auto* until = std::get_if<scenario::parser::Until>(&statement);
     return until != nullptr ? Statement(scenario::parser::Until{until->query}) : statement;
 }
@@ -42,7 +49,7 @@ std::vector<Statement> movesIn(std::span<const scenario::parser::PlannedLine> li
     std::vector<Statement> moves;
     for (const auto& each : lines) {
         if (movesTheRun(each.line.statement)) {
-            moves.push_back(withoutLimit(each.line.statement));
+            moves.push_back(comparable(each.line.statement));
         }
     }
     return moves;
@@ -54,7 +61,7 @@ std::vector<Statement> movesIn(const std::vector<std::string>& lines)
     for (const auto& text : lines) {
         if (const auto line = scenario::parser::parseLine(text);
             line && movesTheRun(line->statement)) {
-            moves.push_back(withoutLimit(line->statement));
+            moves.push_back(comparable(line->statement));
         }
     }
     return moves;
@@ -77,7 +84,7 @@ std::optional<std::size_t> linesOfLesson(const scenario::parser::Plan& branch,
     auto next = lesson.begin();
     std::size_t count = 0;
     for (; count < branch.lines.size(); ++count) {
-        const auto statement = withoutLimit(branch.lines[count].line.statement);
+        const auto statement = comparable(branch.lines[count].line.statement);
         if (!movesTheRun(statement)) {
             continue;
         }
@@ -172,52 +179,69 @@ std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool only
     return shown;
 }
 
-/// Returns true if key=value was the protocol's default in an earlier release. A lesson spells out
-/// such a setting, but a session that was saved by that release does not.
-bool wasDefault(const std::string& protocolId, const std::string& key, const std::string& value)
+/// Returns the value that a parameter or a setting of the simulator has in the plan.
+std::string valueInEffect(const scenario::parser::Plan& plan, const std::string& key)
 {
-    const auto* protocol = node::findProtocol(protocolId);
-    const auto setting = fmt::format(" {}={} ", key, value);
-    return protocol != nullptr
-        && std::ranges::any_of(node::stepChangesOf(protocol->card()), [&](const auto& change) {
-               return change.keepsBehaviour
-                   && fmt::format(" {} ", change.old).find(setting) != std::string::npos;
-           });
+    const auto* parameter = plan.about.parameters.find(key);
+    return parameter != nullptr ? describe::toText(*parameter)
+                                : sim::settingText(plan.settings, key);
+}
+
+/// Returns the value that the text of a setting stands for, in the form of valueInEffect().
+std::optional<std::string> valueMeantBy(const scenario::parser::Plan& plan, const std::string& key,
+                                        const std::string& text)
+{
+    if (plan.about.parameters.find(key) != nullptr) {
+        const auto value = node::parseParameter(plan.about.card, key, text);
+        return value ? std::optional(describe::toText(*value)) : std::nullopt;
+    }
+    auto settings = plan.settings;
+    return sim::assign(settings, key, text) ? std::optional(sim::settingText(settings, key))
+                                            : std::nullopt;
+}
+
+/// Returns the choice of one of the lesson's controls that gives the setting this value.
+std::optional<scenario::parser::Setting> choiceFor(const scenario::parser::Plan& lesson,
+                                                   const std::string& key, const std::string& value)
+{
+    for (const auto& control : lesson.scenario.exercises.controls) {
+        for (const auto& choice : control.choices) {
+            if (control.setting == key && valueMeantBy(lesson, key, choice.value) == value) {
+                return scenario::parser::Setting{key, choice.value};
+            }
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace
 
 std::optional<std::vector<scenario::parser::Setting>>
-choicesIn(const scenario::parser::ClusterLine& cluster, const scenario::parser::Scenario& lesson)
+choicesIn(const scenario::parser::Plan& branch, const scenario::parser::Plan& lesson)
 {
-    // Maps each setting to its value in the lesson and its value in `cluster`.
-    std::map<std::string, std::pair<std::string, std::string>> values;
-    for (const auto& setting : lesson.cluster.settings) {
-        values[setting.key].first = setting.value;
+    if (branch.protocol != lesson.protocol) {
+        return std::nullopt;
     }
-    for (const auto& setting : cluster.settings) {
-        values[setting.key].second = setting.value;
+    // A setting that neither cluster line names has the same default in both plans.
+    std::set<std::string> keys;
+    for (const auto* plan : {&branch, &lesson}) {
+        for (const auto& setting : plan->scenario.cluster.settings) {
+            keys.insert(setting.key);
+        }
     }
     std::vector<scenario::parser::Setting> choices;
-    for (const auto& each : values) {
-        const auto& key = each.first;
-        const auto& value = each.second.second;
-        const auto offersIt = [&](const scenario::parser::LessonControl& control) {
-            return control.setting == key
-                && std::ranges::contains(control.choices, value,
-                                         &scenario::parser::ControlChoice::value);
-        };
-        if (value == each.second.first || key == node::releaseParameter
-            || key == sim::oldRepairsSetting
-            || (value.empty() && wasDefault(cluster.protocol, key, each.second.first))) {
+    for (const auto& key : keys) {
+        const auto value = valueInEffect(branch, key);
+        if (value == valueInEffect(lesson, key)) {
             continue;
         }
-        if (std::ranges::none_of(lesson.exercises.controls, offersIt)) {
+        const auto choice = choiceFor(lesson, key, value);
+        if (!choice) {
             return std::nullopt;
         }
-        choices.push_back({key, value});
+        choices.push_back(*choice);
     }
-    return cluster.protocol == lesson.cluster.protocol ? std::optional(choices) : std::nullopt;
+    return choices;
 }
 
 std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& branch,

@@ -24,10 +24,10 @@ struct StudentBranch
     bool isOtherRun = false;
 };
 
-/// Returns the settings that turn the lesson's cluster into the given cluster. Returns nullopt if
-/// the clusters differ in a way that no control of the lesson offers.
+/// Returns the settings that turn the lesson's cluster into the branch's. Returns nullopt if the
+/// settings in effect differ in a way that no control of the lesson offers.
 std::optional<std::vector<scenario::parser::Setting>>
-choicesIn(const scenario::parser::ClusterLine&, const scenario::parser::Scenario& lesson);
+choicesIn(const scenario::parser::Plan& branch, const scenario::parser::Plan& lesson);
 
 /// Returns nullopt if the branch shows no solution, and the student has done nothing in it after
 /// the lesson's end.

@@ -1,6 +1,5 @@
 #include "engine/sim/disk_backups.h"
 
-#include "engine/node/releases.h"
 #include "engine/node/rescue.h"
 #include "engine/sim/recovery_port.h"
 
@@ -15,22 +14,10 @@ namespace {
 /// The interval between reports of record counts. Real nodes use the same interval.
 constexpr Duration betweenReports = std::chrono::milliseconds(250);
 
-bool comparesCounts(const MemberView& view)
-{
-    if (!node::hasReleases(view.protocol().card())) {
-        return false;
-    }
-    const auto releases = node::knownReleases();
-    const auto end = std::next(std::ranges::find(releases, "0.5"));
-    const auto& release = view.setup()->parameters.find(node::releaseParameter)->asText();
-    return std::find(releases.begin(), end, release) != end;
-}
-
 } // namespace
 
 DiskBackups::DiskBackups(const MemberView& view)
-    : m_comparesCounts(comparesCounts(view))
-    , m_nextReports(view.now())
+    : m_nextReports(view.now())
 {
     const auto count = view.memberCount();
     for (Slot member = 0; member < count; ++member) {
@@ -74,7 +61,7 @@ bool DiskBackups::wouldRaiseAlarm(const Simulation& world) const
 void DiskBackups::recordDiscardedWrites(const MemberView& view, Slot slot)
 {
     const auto* discarding = node::discardingOf(view.protocol());
-    if (discarding == nullptr || m_comparesCounts) {
+    if (discarding == nullptr) {
         return;
     }
     const auto& storage = view.storageOf(slot);
@@ -257,12 +244,6 @@ void DiskBackups::handshake(const RecoveryPort& port, Slot from, Slot to)
 NodeId DiskBackups::mergeKnowledge(const MemberView& view, Slot from, Slot to)
 {
     auto& receiver = m_members[to];
-    if (m_comparesCounts) {
-        if (auto& known = receiver.stored.counts[from]; known.boot != countsOf(from).boot) {
-            known = countsOf(from);
-        }
-        return {};
-    }
     auto& sender = m_members[from].stored.guard;
     sender.updateRecordCount(view.idOf(from), sender.ownAncestry().boots.back().id,
                              recordsOf(view, from));
@@ -277,12 +258,7 @@ NodeId DiskBackups::mergeKnowledge(const MemberView& view, Slot from, Slot to)
 void DiskBackups::updateRecordCount(const MemberView& view, Slot from, Slot to)
 {
     const auto boot = m_members[from].stored.guard.ownAncestry().boots.back().id;
-    auto& stored = m_members[to].stored;
-    if (!m_comparesCounts) {
-        stored.guard.updateRecordCount(view.idOf(from), boot, recordsOf(view, from));
-    } else if (auto& known = stored.counts[from]; known.boot == boot) {
-        known.records = recordsOf(view, from);
-    }
+    m_members[to].stored.guard.updateRecordCount(view.idOf(from), boot, recordsOf(view, from));
 }
 
 /// Marks the member's disk so that the member cannot start again, and ends the member's process.
@@ -297,13 +273,8 @@ void DiskBackups::stopMember(const RecoveryPort& port, Slot slot, std::string wh
 std::string DiskBackups::refusalOf(const MemberView& view, Slot from, Slot to) const
 {
     const auto name = view.nameOf(view.idOf(from));
-    const auto& peerGuard = m_members[to].stored;
-    const auto known = peerGuard.counts.find(from);
-    const auto why = !m_comparesCounts ? peerGuard.guard.whyRefused(
-                         name, view.idOf(from), m_members[from].stored.guard.ownAncestry())
-        : known != peerGuard.counts.end()
-        ? faults::disk_guard::whyOutdated(name, known->second, countsOf(from))
-        : std::string();
+    const auto why = m_members[to].stored.guard.whyRefused(
+        name, view.idOf(from), m_members[from].stored.guard.ownAncestry());
     return why.empty() ? why
                        : fmt::format("{} does not accept it: {}", view.nameOf(view.idOf(to)), why);
 }
@@ -315,13 +286,6 @@ EventId DiskBackups::causeFor(Slot member) const
     const auto own = std::find_if(m_swaps.rbegin(), m_swaps.rend(),
                                   [&](const DiskSwap& each) { return each.member == member; });
     return own != m_swaps.rend() ? own->act : m_swaps.empty() ? EventId{} : m_swaps.back().act;
-}
-
-faults::disk_guard::LegacyDiskCounters DiskBackups::countsOf(Slot member) const
-{
-    const auto& own = m_members[member].stored.guard.ownAncestry();
-    return {std::to_string(own.disk), own.disk, own.bootCount(), own.boots.back().id,
-            own.boots.back().records};
 }
 
 std::uint64_t DiskBackups::recordsOf(const MemberView& view, Slot member) const

@@ -8,7 +8,6 @@
 #include "engine/sim/recovery_state.h"
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -96,8 +95,6 @@ private:
     struct GuardData
     {
         faults::disk_guard::AncestryGuard guard;
-        std::map<Slot, faults::disk_guard::LegacyDiskCounters>
-            counts{}; ///< used only by the guard of releases up to 0.5
         std::string whyMustNotStart{};
         node::DiscardedWrites discarded{};
     };
@@ -130,7 +127,6 @@ private:
 
     [[nodiscard]] static bool areConnected(const MemberView&, Slot, Slot);
     [[nodiscard]] std::uint64_t recordsOf(const MemberView&, Slot) const;
-    [[nodiscard]] faults::disk_guard::LegacyDiskCounters countsOf(Slot) const;
     [[nodiscard]] std::string refusalOf(const MemberView&, Slot from, Slot to) const;
     [[nodiscard]] EventId causeFor(Slot) const;
 
@@ -142,7 +138,6 @@ private:
     void updateRecordCount(const MemberView&, Slot from, Slot to);
     void stopMember(const RecoveryPort&, Slot, std::string why);
 
-    bool m_comparesCounts;
     std::vector<MemberState> m_members;
     std::vector<DiskSwap> m_swaps;
     std::uint64_t m_lastNumber = 0; ///< the last id given to a boot, version or disk

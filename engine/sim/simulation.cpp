@@ -98,7 +98,7 @@ Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
              {},
              SimulatedDisk(protocol.makeDisk(), diceFor(settings, DiceStream::Disk, number)),
              diceFor(settings, DiceStream::Node, number),
-             MemberAdmission(protocol.card(), *setup)});
+             node::AdmissionControl(protocol.card())});
     }
     for (Slot place = 0; place < m_machines.size(); ++place) {
         m_sights.push_back(

@@ -5,6 +5,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/faults/network/network.h"
+#include "engine/node/admission_control.h"
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
@@ -16,7 +17,6 @@
 #include "engine/sim/faults.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/load_generator.h"
-#include "engine/sim/member_admission.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
 #include "engine/sim/simulated_disk.h"
@@ -241,7 +241,7 @@ private:
         CopyOnWrite<node::Node> node{};
         SimulatedDisk storage;
         Dice dice;
-        MemberAdmission admission;
+        node::AdmissionControl admission;
         DriftingClock clock{};
         EventId lastStep{};
         std::vector<OutboxEntry> outbox{};

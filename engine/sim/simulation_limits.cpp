@@ -133,12 +133,11 @@ bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
         drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
         return true;
     }
-    auto& admission = m_machines[packet.to].admission;
-    admission.record(m_instant, arrivalOf(packet, m_instant), decision);
+    m_machines[packet.to].admission.record(m_instant, arrivalOf(packet, m_instant), decision);
     const auto resource = decision == Decision::ShedForQueue
         ? queueDelayAt(packet.to, m_instant).second
         : Resource::None;
-    drop(message.index, admission.dropReason(), sink);
+    drop(message.index, static_cast<trace::DropReason>(trace::droppedByAdmission), sink);
     if (auto* marks = sink != nullptr ? sink->markerOf(m_last) : nullptr) {
         trace::markShed(*marks, resource, m_instant);
     }

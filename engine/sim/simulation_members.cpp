@@ -67,7 +67,7 @@ void Simulation::crash(Slot place, trace::CrashReason reason, EventId cause, tra
     machine.storage.crash();
     m_sights[place].disk = &machine.storage.disk();
     machine.outbox.clear();
-    machine.admission.restart();
+    machine.admission = node::AdmissionControl(protocol().card());
     for (const auto& [id, slot] : machine.timers) {
         m_timers[slot].alarm.disarm();
         m_freeTimers.push_back(slot);
@@ -364,7 +364,7 @@ void Simulation::stepOnRequest(const Packet& packet, EventId event, trace::Event
     const auto place = packet.to;
     const auto request = packet.requestAtNodes();
     m_machines[place].admission.record(m_instant, arrivalOf(packet, m_instant),
-                                       MemberAdmission::Decision::Admit);
+                                       node::AdmissionControl::Decision::Admit);
     makeStep(place, event, false, sink, [&](node::Node& node, node::Moment moment) {
         moment.deadline = node::Deadline::after(moment.now, packet.timeLeft);
         if (m_recovery.isRejoining(place)) {

@@ -4,9 +4,9 @@
 
 #include <optional>
 
-/// A simulated node marks the Drop of a request that its admission control has shed. In runs of
-/// earlier releases and of users' protocols, only the mark distinguishes that Drop from the
-/// overflow of a queue.
+/// A simulated node marks the Drop of a request that its admission control has shed. In stored
+/// traces up to release 0.8, the mark can be all that distinguishes that Drop from the overflow of
+/// a queue.
 namespace lightcone::trace {
 
 /// `resource` has the queue that was too long. Resource::None stands for the node's backlog of

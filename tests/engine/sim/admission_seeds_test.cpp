@@ -23,8 +23,10 @@ public:
     {
         if (event.kind == trace::Kind::Request) {
             m_begun[id] = event.at;
+            offered += event.at >= countsFrom ? 1 : 0;
         } else if (event.kind == trace::Kind::Reply && isSuccess(event)) {
             latencies.push_back(event.at - m_begun.at(event.cause));
+            served += m_begun.at(event.cause) >= countsFrom ? 1 : 0;
         } else if (event.kind == trace::Kind::Drop && event.detail == trace::droppedByAdmission) {
             ++shed;
         }
@@ -39,6 +41,9 @@ public:
 
     std::vector<Duration> latencies;
     std::size_t shed = 0;
+    Instant countsFrom{}; ///< `offered` and `served` count the requests that begin from here on
+    std::size_t offered = 0;
+    std::size_t served = 0;
 
 private:
     static bool isSuccess(const trace::Event& reply)
@@ -70,23 +75,23 @@ struct UnsaturatedCluster
     std::string_view cluster;
     std::string_view load;
     std::string_view spareNode; ///< a node that some or all requests can do without
+    bool someRequestsNeedSpareNode = false;
 };
 
 constexpr UnsaturatedCluster unsaturatedClusters[] = {
     {"raft", "raft nodes=3", "keys=200", "follower"},
     {"paxos", "paxos nodes=3 preVote=true window=64", "keys=200", "follower"},
-    {"commit", "two_phase_commit", "keys=20000", "p3"},
-    {"saga", twoSagaTypes, R"(mix="{start one}:1 {start two}:1")", "b"},
+    {"commit", "two_phase_commit", "keys=20000", "p3", true},
+    {"saga", twoSagaTypes, R"(mix="{start one}:1 {start two}:1")", "b", true},
     {"primary", "replication", "keys=200", "n3"},
     {"chain", "replication strategy=chain", "keys=200", "n2"},
     {"quorum", "replication strategy=quorum", "keys=200", "n3"},
-    {"partitioning", "partitioning", "keys=200", "s3"},
+    {"partitioning", "partitioning", "keys=200", "s3", true},
     {"balancer", "load_balancer concurrency=8", "keys=200", "b1"},
 };
 
 /// Any 4 consecutive seeds have all conditions, with a long and a short deadline in turn.
-std::string unsaturatedScenario(const UnsaturatedCluster& cluster, std::uint64_t seed,
-                                std::string_view settings)
+std::string unsaturatedScenario(const UnsaturatedCluster& cluster, std::uint64_t seed)
 {
     Dice dice(seed);
     const auto latency = 20 + dice.below(30);
@@ -95,48 +100,70 @@ std::string unsaturatedScenario(const UnsaturatedCluster& cluster, std::uint64_t
                                                 "crash target",
                                                 fmt::format("network latency=1ms..{}ms", latency)};
     const bool isShort = (seed + seed / conditions.size()) % 2 == 0;
-    return fmt::format("cluster {} clients=400 seed={} {} {}\n"
+    return fmt::format("cluster {} clients=400 seed={} {}\n"
                        "at 1s load loop=open rate={}/s {}\nat 2s let target = {}\n{}\n"
                        "at 6s load stop\nrun 1s\n",
-                       cluster.cluster, seed, settings,
+                       cluster.cluster, seed,
                        isShort ? "clientTimeout=600ms clientPatience=600ms" : "",
                        100 + dice.below(100), cluster.load, cluster.spareNode,
                        conditions.at(seed % conditions.size()));
 }
 
-/// Compares each seed with a run that has these settings, and no admission control.
+/// Returns the scenario of each seed.
 template <class Cluster>
-void expectNoHarm(std::string scenarioOf(const Cluster&, std::uint64_t, std::string_view),
-                  const Cluster& cluster, std::string_view settings)
+std::vector<std::string> scenariosOf(std::string scenarioOf(const Cluster&, std::uint64_t),
+                                     const Cluster& cluster)
 {
     std::uint64_t first = 1;
     auto last = test::scaledSeeds(16);
     if (const auto* only = std::getenv("LIGHTCONE_SEED")) {
         first = last = std::strtoull(only, nullptr, 10);
     }
+    std::vector<std::string> texts;
     for (auto seed = first; seed <= last; ++seed) {
-        const auto text = scenarioOf(cluster, seed, "");
-        SuccessSink with;
-        SuccessSink without;
-        runInto(with, text);
-        runInto(without, scenarioOf(cluster, seed, settings), false);
-        EXPECT_FALSE(without.latencies.empty()) << text;
-        EXPECT_GE(100 * with.latencies.size(), 99 * without.latencies.size()) << text;
-        EXPECT_LE(with.p95().count(), without.p95().count() * 11 / 10) << text;
+        texts.push_back(scenarioOf(cluster, seed));
     }
+    return texts;
+}
+
+/// Compares the run with one that has no admission control.
+void expectNoHarm(const std::string& text)
+{
+    SuccessSink with;
+    SuccessSink without;
+    runInto(with, text);
+    runInto(without, text, false);
+    EXPECT_FALSE(without.latencies.empty()) << text;
+    EXPECT_GE(100 * with.latencies.size(), 99 * without.latencies.size()) << text;
+    EXPECT_LE(with.p95().count(), without.p95().count() * 11 / 10) << text;
+}
+
+/// The offered load is the control: a cluster that is not saturated can serve all of it.
+void expectAllServed(const std::string& text, Instant from)
+{
+    SuccessSink sink;
+    sink.countsFrom = from;
+    runInto(sink, text);
+    EXPECT_GT(sink.offered, 100U) << text;
+    EXPECT_GE(100 * sink.served, 99 * sink.offered) << text;
 }
 
 using WithoutSaturation = ::testing::TestWithParam<UnsaturatedCluster>;
 
 TEST_P(WithoutSaturation, AdmissionControlDoesNoHarm)
 {
-    expectNoHarm(unsaturatedScenario, GetParam(), "");
+    std::ranges::for_each(scenariosOf(unsaturatedScenario, GetParam()), expectNoHarm);
 }
 
-// Release 0.6 is the last one whose protocols have no limits for slow nodes.
 TEST_P(WithoutSaturation, TheLimitsOfTheProtocolDoNoHarm)
 {
-    expectNoHarm(unsaturatedScenario, GetParam(), "release=0.6");
+    for (const auto& text : scenariosOf(unsaturatedScenario, GetParam())) {
+        if (!text.contains("crash")) {
+            expectAllServed(text, {});
+        } else if (!GetParam().someRequestsNeedSpareNode) {
+            expectAllServed(text, Instant(std::chrono::seconds(4))); // after the failover
+        }
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, WithoutSaturation, ::testing::ValuesIn(unsaturatedClusters),
@@ -187,17 +214,16 @@ std::vector<PatientCluster> patientClusters()
 /// Requests slow down to 2 to 3.5 s within 2 to 8 s. Their deadline is 5 s, and a shed request gets
 /// no second attempt. Any 4 consecutive seeds have few steps, many steps, a ramp, and even
 /// arrivals.
-std::string risingLatencyScenario(const PatientCluster& cluster, std::uint64_t seed,
-                                  std::string_view settings)
+std::string risingLatencyScenario(const PatientCluster& cluster, std::uint64_t seed)
 {
     Dice dice(seed);
     constexpr std::array<std::uint64_t, 4> stepCounts{5, 20, 100, 10};
     const auto steps = stepCounts.at(seed % stepCounts.size());
     const auto finalMicroseconds = (2'000'000 + dice.below(1'500'000)) / cluster.hops;
     const auto riseMilliseconds = 2000 + dice.below(6000);
-    auto text = fmt::format("cluster {} clients=400 clientTimeout=5s seed={} {}\n"
+    auto text = fmt::format("cluster {} clients=400 clientTimeout=5s seed={}\n"
                             "at 10s load loop=open rate={}/s arrivals={} {}\n",
-                            cluster.cluster, seed, settings, 20 + dice.below(60),
+                            cluster.cluster, seed, 20 + dice.below(60),
                             seed % stepCounts.size() == 3 ? "even" : "poisson", cluster.load);
     for (std::uint64_t step = 1; step <= steps; ++step) {
         const auto latency = finalMicroseconds * step / steps;
@@ -214,12 +240,14 @@ using WithRisingLatency = ::testing::TestWithParam<PatientCluster>;
 
 TEST_P(WithRisingLatency, AdmissionControlDoesNoHarm)
 {
-    expectNoHarm(risingLatencyScenario, GetParam(), "");
+    std::ranges::for_each(scenariosOf(risingLatencyScenario, GetParam()), expectNoHarm);
 }
 
 TEST_P(WithRisingLatency, TheLimitsOfTheProtocolDoNoHarm)
 {
-    expectNoHarm(risingLatencyScenario, GetParam(), "release=0.6");
+    for (const auto& text : scenariosOf(risingLatencyScenario, GetParam())) {
+        expectAllServed(text, {});
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, WithRisingLatency, ::testing::ValuesIn(patientClusters()),
@@ -229,13 +257,11 @@ void expectNoShedding(const std::string& cluster, const std::string& lines)
 {
     SuccessSink with;
     SuccessSink without;
-    SuccessSink release07;
     runInto(with, cluster + lines);
-    runInto(without, cluster + " release=0.6" + lines, false);
-    runInto(release07, cluster + " release=0.7" + lines);
+    runInto(without, cluster + lines, false);
     EXPECT_EQ(with.shed, 0U);
     EXPECT_EQ(with.latencies.size(), without.latencies.size());
-    EXPECT_LT(release07.latencies.size(), without.latencies.size());
+    EXPECT_EQ(with.served, with.offered);
 }
 
 TEST(SimulatedAdmission, ABackendThatSlowsDownHasNoQueue)
@@ -273,18 +299,19 @@ TEST(SimulatedAdmission, LateHealthChecksAreNoQueue)
 
 TEST(SimulatedAdmission, AQuickSagaTypeDoesNotHideAnOverloadedOne)
 {
-    const auto successesWith = [](std::string_view settings) {
+    const auto successesWith = [](bool hasAdmissionControl) {
         SuccessSink sink;
         runInto(sink,
-                fmt::format("cluster {} clients=1000 {}\ncpu b slow=30ms\n"
+                fmt::format("cluster {} clients=1000\ncpu b slow=30ms\n"
                             "load loop=open rate=120/s mix=\"{{start one}}:1 {{start two}}:1\"\n"
                             "run 30s\n",
-                            twoSagaTypes, settings));
+                            twoSagaTypes),
+                hasAdmissionControl);
         return sink.latencies.size();
     };
     // About 1,800 sagas are quick, and steps of 30 ms allow 1,000 of the others.
-    EXPECT_GT(successesWith(""), 2700U);
-    EXPECT_LT(successesWith("release=0.7"), 2300U);
+    EXPECT_GT(successesWith(true), 2700U);
+    EXPECT_LT(successesWith(false), 2300U);
 }
 
 } // namespace

@@ -34,16 +34,14 @@ TEST(RestoredDisks, EraseNoWrite)
     }
 }
 
-TEST(RestoredDisks, EraseAWriteWithTheGuardOfAnEarlierRelease)
+TEST(RestoredDisks, EraseAWriteWithAnInjectedBug)
 {
-    for (const std::string cluster : {"raft nodes=3", "paxos nodes=3", "replication"}) {
-        const auto findings = searchForErasure(cluster + " release=0.5", 3'000'000).value();
-        ASSERT_EQ(findings.list.size(), 1U) << cluster;
+    for (const std::string bug : {" mistake=countsLostVotes", " mistake=noConsistencyCheck"}) {
+        const auto findings = searchForErasure("raft nodes=3" + bug, 3'000'000).value();
+        ASSERT_EQ(findings.list.size(), 1U) << bug;
         auto found = findings.list.front();
-        EXPECT_THAT(found.scenario, testing::HasSubstr(" restore\n"));
         EXPECT_TRUE(shows(found.scenario, found.violation));
-        const std::string release = " release=0.5";
-        found.scenario.erase(found.scenario.find(release), release.size());
+        found.scenario.erase(found.scenario.find(bug), bug.size());
         EXPECT_FALSE(shows(found.scenario, found.violation)) << found.scenario;
     }
 }

@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(lightcone VERSION 0.8.0 LANGUAGES CXX)
+project(lightcone VERSION 0.9.0 LANGUAGES CXX)
 if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
     message(FATAL_ERROR "Lightcone needs Linux, but this is ${CMAKE_SYSTEM_NAME}.")
 endif()

@@ -54,8 +54,7 @@ lightcone_library(engine FOLDERS ${installed} modules LIBRARIES ${CMAKE_DL_LIBS}
 add_library(lightcone::engine ALIAS lightcone_engine)
 target_sources(lightcone_engine PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/headers_hash.cpp"
                PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
-# The installed headers stay C++20, because protocols of earlier releases may ask for that standard.
-target_compile_features(lightcone_engine PUBLIC cxx_std_20)
+target_compile_features(lightcone_engine PUBLIC cxx_std_23)
 target_compile_options(lightcone_engine INTERFACE -ffp-contract=off)
 set_target_properties(lightcone_engine PROPERTIES EXPORT_NAME engine LIGHTCONE_HEADERS_HASH ${hash}
                       EXPORT_PROPERTIES LIGHTCONE_HEADERS_HASH)

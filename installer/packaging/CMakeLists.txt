@@ -39,6 +39,10 @@ set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../${library
 get_property(libraries GLOBAL PROPERTY LIGHTCONE_SHARED_LIBRARIES)
 list(REMOVE_ITEM libraries lightcone_engine) # installed below, with its headers
 set_target_properties(${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
+# CMake pads a run path that the installation will replace with empty entries, which stand for the
+# current folder. So the build folder has the layout of an installation, and the same run paths.
+set_target_properties(${programs} ${libraries} lightcone_engine PROPERTIES
+                      BUILD_WITH_INSTALL_RPATH ON INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS ${libraries} LIBRARY DESTINATION ${libraryFolder})
 install(FILES ${links} "${LIGHTCONE_MODULE_FOLDER}/list.txt" DESTINATION ${libraryFolder}/modules)
 

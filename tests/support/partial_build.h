@@ -43,7 +43,10 @@ private:
     static constexpr const char* variable = "LIGHTCONE_PARTIAL_BUILD";
 
     static std::filesystem::path program() { return std::filesystem::canonical("/proc/self/exe"); }
-    static std::filesystem::path libraries() { return program().parent_path() / "../lib"; }
+    static std::filesystem::path libraries()
+    {
+        return program().parent_path() / "../lib/lightcone";
+    }
 
     static void link(const std::filesystem::path& folder, const std::string& module)
     {

@@ -37,10 +37,6 @@ struct ParameterCard
     describe::Value byDefault{}; ///< the default value; filled in from Parameters
     std::string live{}; ///< a better value for real nodes; empty if there is none
     Range range{}; ///< checked before members() is called
-
-    /// True if the parameter only restores the behaviour of an earlier release. Forms and manuals
-    /// omit such a parameter. Trace files do not store this flag.
-    bool forOldSteps = false;
 };
 
 /// A variable that experiments suggest first. An experiment can also vary any single parameter.
@@ -150,8 +146,7 @@ struct Card
 
     /// The version of the protocol's behaviour. Increase it with each change that can make a node
     /// take different steps. The explorer replays the steps of real nodes, so explorer and nodes
-    /// must have the same number. Shipped protocols get the number from their rows in
-    /// node/releases.cpp.
+    /// must have the same number.
     std::uint32_t behaviour = 1;
 
     Pictures pictures{};

@@ -1,7 +1,6 @@
 #include "engine/node/complete_card.h"
 
 #include "engine/node/parameters.h"
-#include "engine/node/releases.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -88,9 +87,6 @@ void completeCard(Card& card, const describe::Value& defaults,
     require(isProtocolId(card.id), "its ID consists of letters, digits, '_' and '-'");
     completeParameters(card, defaults);
     completeRequests(card, requests);
-    if (const auto changes = stepChangesOf(card); !changes.empty()) {
-        card.behaviour = changes.back().behaviour;
-    }
 }
 
 } // namespace lightcone::node

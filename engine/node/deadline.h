@@ -14,7 +14,7 @@ namespace lightcone::node {
 ///
 /// Clocks differ between nodes, so a request or message carries the remaining time, and the
 /// receiver counts from the arrival. Safety must not depend on a deadline: clocks can jump, and
-/// clients and peers of earlier releases send no deadline.
+/// a client need not send one.
 struct Deadline
 {
     std::optional<Instant> at{}; ///< nullopt if unknown; such a deadline never passes

@@ -4,7 +4,6 @@
 #include "engine/describe/printable.h"
 #include "engine/describe/shape.h"
 #include "engine/describe/text.h"
-#include "engine/node/releases.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -94,12 +93,6 @@ std::string phraseOf(const Range& range, TextOf textOf)
                               : std::string{};
 }
 
-std::string releaseIn(const Card& card, const describe::Value& parameters)
-{
-    const auto* release = hasReleases(card) ? parameters.find(releaseParameter) : nullptr;
-    return release != nullptr ? std::string(release->asText()) : std::string();
-}
-
 } // namespace
 
 std::string valuesText(const ParameterCard& parameter)
@@ -150,7 +143,7 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
             value->kind() == describe::ShapeKind::Duration ? "a duration " : "a number ",
             (expected.starts_with("from") ? "" : "of ") + expected, numberText(*value)));
     }
-    return checkRelease(releaseIn(card, parameters));
+    return {};
 }
 
 Result<describe::Value> parseParameter(const Card& card, std::string_view name,
@@ -160,7 +153,7 @@ Result<describe::Value> parseParameter(const Card& card, std::string_view name,
     if (parameter == nullptr) {
         std::string all;
         for (const auto& each : card.parameters) {
-            all += each.forOldSteps ? "" : (all.empty() ? "" : ", ") + each.name;
+            all += (all.empty() ? "" : ", ") + each.name;
         }
         return fail("'" + std::string(name) + "' is not a parameter of " + card.id
                     + ": expected one of " + all);
@@ -206,16 +199,11 @@ describe::Value Parameters::value() const
     shape->kind = describe::ShapeKind::Record;
     shape->name = "Parameters";
     const auto& cards = m_card->parameters;
-    std::string release;
-    if (hasReleases(*m_card)) {
-        const auto index = static_cast<std::size_t>(find(*m_card, releaseParameter) - cards.data());
-        release = m_values[index].exists() ? m_values[index].asText() : release;
-    }
     auto values = m_values;
     for (std::size_t i = 0; i < cards.size(); ++i) {
         shape->fields.push_back({cards[i].name, cards[i].byDefault.shape()});
         if (!values[i].exists()) {
-            values[i] = defaultIn(*m_card, cards[i], release);
+            values[i] = cards[i].byDefault;
         }
     }
     return describe::Value::list(describe::ShapePtr(std::move(shape)), std::move(values));
@@ -225,10 +213,9 @@ std::vector<std::pair<std::string, std::string>>
 changedParameters(const Card& card, const describe::Value& parameters)
 {
     std::vector<std::pair<std::string, std::string>> changed;
-    const auto release = releaseIn(card, parameters);
     for (const auto& parameter : card.parameters) {
         const auto* value = parameters.find(parameter.name);
-        if (value != nullptr && *value != defaultIn(card, parameter, release)) {
+        if (value != nullptr && *value != parameter.byDefault) {
             const bool isText = value->kind() == describe::ShapeKind::Text;
             changed.emplace_back(parameter.name,
                                  isText ? value->asText() : describe::toText(*value));

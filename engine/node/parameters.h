@@ -23,7 +23,7 @@ std::string valuesText(const ParameterCard&);
 Result<void> checkRanges(const Card&, const describe::Value& parameters);
 
 /// Builds the complete parameter record for Protocol::setup(). A parameter that is not set gets the
-/// card's default, or its default in the release that the parameter `release` names.
+/// card's default.
 class Parameters
 {
 public:
@@ -40,8 +40,8 @@ private:
     describe::Value::List m_values; ///< exists() is false for parameters that were not set
 };
 
-/// Returns the name and value of each parameter that differs from its default in the selected
-/// release, as a configuration would spell them.
+/// Returns the name and value of each parameter that differs from its default, as a configuration
+/// would spell them.
 std::vector<std::pair<std::string, std::string>>
 changedParameters(const Card&, const describe::Value& parameters);
 

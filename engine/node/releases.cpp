@@ -155,15 +155,13 @@ ParameterCard releaseCard()
 {
     return {.name = std::string(releaseParameter),
             .text = "Makes the protocol use the behaviour and defaults of an earlier release, such "
-                    "as 0.4, including that release's bugs.",
-            .forOldSteps = true};
+                    "as 0.4, including that release's bugs."};
 }
 
 bool hasReleases(const Card& card)
 {
-    return std::ranges::any_of(card.parameters, [](const ParameterCard& each) {
-        return each.forOldSteps && each.name == releaseParameter;
-    });
+    return std::ranges::any_of(
+        card.parameters, [](const ParameterCard& each) { return each.name == releaseParameter; });
 }
 
 Result<void> checkRelease(std::string_view release)

@@ -33,7 +33,7 @@ BOOST_DESCRIBE_ENUM(Footing, Whole, Blank, CatchingUp, Restored, Founder)
 struct Position
 {
     Footing footing = Footing::Whole;
-    bool known = true; ///< false for a node of an earlier release, which reports no position
+    bool known = true; ///< always true; part of the encoding
     bool leads = false;
     std::uint64_t epoch = 0; ///< the highest term, ballot or view that the node has promised
     std::uint64_t lastEpoch = 0; ///< the epoch of the last log entry
@@ -59,9 +59,7 @@ struct Positions
 {
     std::map<NodeId, Position> byNode{};
 
-    /// The peers that cannot be relied on to know that this node has a new disk: peers that were
-    /// heard from but have not stored that notice, and other peers that are not known to understand
-    /// such a notice.
+    /// The connected peers that have not yet stored the notice that this node has a new disk.
     std::set<NodeId> uninformed{};
 
     [[nodiscard]] const Position* of(NodeId node) const

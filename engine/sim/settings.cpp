@@ -179,10 +179,6 @@ const std::vector<SettingSpec>& rows()
 
 const SettingSpec* findRow(std::string_view name)
 {
-    if (name == oldRepairsSetting) {
-        static const auto hidden = flagSetting(oldRepairsSetting, {}, &Settings::oldRepairs);
-        return &hidden;
-    }
     const auto& all = rows();
     const auto found = std::find_if(all.begin(), all.end(),
                                     [&](const SettingSpec& row) { return row.name == name; });

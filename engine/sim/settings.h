@@ -41,10 +41,6 @@ struct Settings
     Bandwidth nodeBandwidth = faults::network::unlimited;
     bool spreadClients = false; ///< see firstContacts()
 
-    /// Makes `for` end a fault as release 0.6 did, which can also end overlapping faults. Only old
-    /// runs need this setting, so it has no card and is not a described member.
-    bool oldRepairs = false;
-
     /// Only tests turn admission control off, to compare runs with and without it.
     bool hasAdmissionControl = true;
 
@@ -63,8 +59,6 @@ BOOST_DESCRIBE_STRUCT(Settings, (),
                       (seed, clients, latency, loss, duplicate, reorder, reorderBy, sync, flush,
                        clientTimeout, clientBackOff, clientPatience, retryRefused, bandwidth,
                        geography, cpuTime, cpuQueue, nodeBandwidth, spreadClients))
-
-constexpr std::string_view oldRepairsSetting = "oldRepairs";
 
 /// Returns one card for each described field of Settings, in order.
 const std::vector<node::ParameterCard>& settingCards();

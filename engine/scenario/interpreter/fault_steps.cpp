@@ -2,7 +2,6 @@
 /// `every`.
 #include "engine/faults/actions/repair.h"
 #include "engine/scenario/interpreter/interpreter.h"
-#include "engine/scenario/interpreter/old_repairs.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/sim/lines.h"
 
@@ -91,8 +90,7 @@ void Interpreter::endFault(const FaultStep& step, RunPort& port)
                     fmt::format("'{}' had nothing to end: {}", toText(repair), why)});
     };
     const auto& request = m_lines[step.line].repair;
-    OldRepairStep repair{request ? parser::Act(*request)
-                                 : ledger.endingOf(*step.fault, step.start)};
+    auto repair = request ? parser::Act(*request) : ledger.endingOf(*step.fault, step.start);
     if (request) {
         // The request of the latest line is in force. If other lines' faults still last, the latest
         // of those takes the place of the repair.
@@ -105,36 +103,23 @@ void Interpreter::endFault(const FaultStep& step, RunPort& port)
             }
         }
         if (latest != nullptr) {
-            repair.act = latest->line < step.line ? std::optional(*latest->fault) : std::nullopt;
+            repair = latest->line < step.line ? std::optional(*latest->fault) : std::nullopt;
         }
     }
-    if (m_options.oldRepairs && !request) {
-        std::vector<TimedFault> others;
-        for (const auto& other : m_faultSteps) {
-            if (!other.starts && other.start) {
-                others.push_back({other.fault.get(), other.at > port.now()});
-            }
-        }
-        auto old = nextOldRepairStep(*step.fault, others, m_lines.first(m_next), port);
-        m_hasUsedOldRepairs = m_hasUsedOldRepairs || old != repair;
-        repair = std::move(old);
-    } else if (!repair.act && !request) {
+    if (!repair && !request) {
         warn(repairOf(*step.fault).value(), "the fault was already over");
     }
-    if (repair.act) {
-        const parser::PlannedLine line{
-            {written.position, written.lastLine, std::nullopt, *repair.act}, toText(*repair.act)};
+    if (repair) {
+        const parser::PlannedLine line{{written.position, written.lastLine, std::nullopt, *repair},
+                                       toText(*repair)};
         if (const auto done = performAct(line, port); !done) {
-            warn(*repair.act, done.error().message);
+            warn(*repair, done.error().message);
             return;
         }
     }
-    if (!repair.isLast) {
-        m_faultSteps.insert(step);
-    } else if (!written.repetition
-               || std::ranges::none_of(m_faultSteps, [&](const FaultStep& other) {
-                      return other.line == step.line && !other.starts;
-                  })) {
+    if (!written.repetition || std::ranges::none_of(m_faultSteps, [&](const FaultStep& other) {
+            return other.line == step.line && !other.starts;
+        })) {
         m_states[step.line].decidedAt = port.last();
     }
 }

@@ -61,7 +61,6 @@ struct InterpreterOptions
 
     /// true if the run does not wait for its lines. README.md lists the consequences.
     bool realTime = false;
-    bool oldRepairs = false; ///< see sim::Settings
 };
 
 /// Executes the lines of a scenario on any source of runs. An Interpreter is a value: a copy
@@ -169,9 +168,6 @@ public:
     /// Also lists the faults whose ends and repetitions skipRemainingLines() has skipped.
     [[nodiscard]] std::vector<UnfinishedFault> unfinishedFaults() const;
 
-    /// Returns true if InterpreterOptions::oldRepairs has changed the run.
-    [[nodiscard]] bool hasUsedOldRepairs() const { return m_hasUsedOldRepairs; }
-
 private:
     /// A query that is evaluated after every step.
     struct WatchedQuery
@@ -256,7 +252,6 @@ private:
     std::optional<EventId> m_awaitedHistoryEnd; ///< the end of the history whose verdict is awaited
     std::vector<WatchedQuery> m_watches;
     std::set<FaultStep> m_faultSteps;
-    bool m_hasUsedOldRepairs = false;
     /// By line, for lines that are open or refer to the past.
     std::map<std::size_t, LineQuery> m_queries;
     /// The lines whose query applies "preceded by" to a state.

@@ -106,7 +106,7 @@ public:
             || heartbeat->ballot != node::machineOf<Paxos>(node).ballot()) {
             return;
         }
-        if (!leader->known || (leader->leads && leader->epoch == heartbeat->ballot)) {
+        if (leader->leads && leader->epoch == heartbeat->ballot) {
             m_targetBallot = heartbeat->ballot;
             m_target = std::max(heartbeat->chosen, leader->last);
         }
@@ -150,7 +150,7 @@ private:
         const auto* own = paxos.entryAt(1);
         auto highest = own != nullptr ? *own : Entry{};
         for (const auto& [peer, position] : peers().byNode) {
-            if (position.known && position.last == 0) {
+            if (position.last == 0) {
                 continue;
             }
             const auto theirs = describe::fromBytes<Entry>(position.detail);

@@ -49,7 +49,7 @@ public:
         const auto own = positionOfServer(raft);
         const auto* best = &own;
         for (const auto& [peer, position] : peers().byNode) {
-            if (position.known && position.hasData() && position.end() >= best->end()) {
+            if (position.hasData() && position.end() >= best->end()) {
                 best = &position;
             }
         }
@@ -77,7 +77,7 @@ public:
         // voters has all committed entries, and neither can win without the other's vote.
         if (!isWitnessed || (best->members.size() == 2 && best->oldMembers.empty())) {
             for (const auto& [peer, position] : peers().byNode) {
-                if (position.hasData() && (!position.known || position.end() == best->end())) {
+                if (position.hasData() && position.end() == best->end()) {
                     m_electable.insert(peer);
                 }
             }

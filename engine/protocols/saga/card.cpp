@@ -164,7 +164,7 @@ node::Card Saga::card()
     card.id = "saga";
     card.title = "Saga";
     card.family = "Transactions";
-    card.behaviour = 4;
+    card.behaviour = 5;
     card.summary = "A sequence of local transactions. If one fails, compensations undo the earlier "
                    "ones in reverse order.";
     card.sources = {

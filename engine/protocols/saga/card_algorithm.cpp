@@ -144,8 +144,7 @@ constexpr node::RuleRow isolationRules[] = {
 constexpr node::RuleRow tryRules[] = {
     {"failsStep", "An attempt of a step fails: change nothing.",
      "The next attempt then starts from clean data.", "Lightcone's addition",
-     "{node} fails at step {2} of saga {1}. The script makes attempt {3} fail, and nothing "
-     "changes."},
+     "{node} fails at step {2} of saga {1}. Attempt {3} changes nothing."},
     {"failsUndo", "A compensation attempt fails: leave the step in effect.",
      "A step counts as compensated only when its compensation succeeds.",
      "Garcia-Molina and Salem 1987, §6",

@@ -12,6 +12,12 @@
 namespace lightcone::protocols::saga {
 namespace {
 
+/// Keeps the calculation from overflowing, whatever a service claims to have committed.
+Amount clampAmount(Amount value)
+{
+    return std::clamp(value, -maxAmount, maxAmount);
+}
+
 /// A local transaction, and by how much it changed each number.
 struct TransactionDeltas
 {
@@ -104,7 +110,7 @@ private:
                     used.insert(term.name);
                     value = amountOf(values[term.name]).value_or(0);
                 }
-                sum = clampAmount(term.minus ? sum - value : sum + value);
+                sum += term.minus ? -value : value;
             }
             const auto key = keyOf(operation, values);
             if (operation.verb == OperationKind::Read) {

@@ -218,6 +218,13 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         : work.run(step.action);
     outcome.remarks = work.remarks();
     outcome.anomalies = work.anomalies();
+    if (declined && step.kind == StepKind::Retriable) {
+        // A number would be out of range. The saga is past its pivot, so the step must be retried.
+        out.applies("failsStep", call.saga, call.step + 1, call.tryNumber);
+        outcome.kind = Kind::Failed;
+        outcome.reason = *declined;
+        return outcome;
+    }
     if (declined) {
         out.applies("declines", call.saga, call.step + 1);
         outcome.kind = Kind::Refused;

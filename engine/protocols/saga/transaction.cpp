@@ -3,6 +3,7 @@
 #include "engine/protocols/saga/durable.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fmt/format.h>
 #include <utility>
 
@@ -39,11 +40,6 @@ SagaId otherThan(SagaId saga, const SagaSet& pending)
 }
 
 } // namespace
-
-Amount clampAmount(Amount value)
-{
-    return std::clamp(value, -maxAmount, maxAmount);
-}
 
 SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Records& records,
                     SagaId saga)
@@ -88,6 +84,9 @@ std::optional<std::string> LocalTransactionExecutor::run(const LocalTransaction&
     for (const auto& operation : deed.operations) {
         if (auto declined = perform(operation)) {
             return declined;
+        }
+        if (const auto& key = keyOf(operation, m_values); isOutOfRange(key)) {
+            return fmt::format("{} would be out of range", key);
         }
     }
     return std::nullopt;
@@ -139,6 +138,25 @@ std::optional<std::string> LocalTransactionExecutor::perform(const Operation& op
     return std::nullopt;
 }
 
+/// Returns true if this transaction has moved the number beyond ±maxAmount, now or at any point of
+/// its version file. This check after each operation also keeps the arithmetic from overflowing.
+bool LocalTransactionExecutor::isOutOfRange(const std::string& key) const
+{
+    const auto found = m_numbers.find(key);
+    if (found == m_numbers.end() || !found->second.changed) {
+        return false;
+    }
+    const auto& number = found->second;
+    if (!m_countermeasures.versionFile) {
+        return std::abs(number.value) > maxAmount;
+    }
+    auto value = number.record.base;
+    return std::ranges::any_of(number.record.file, [&](const Mark& mark) {
+        value = applyFileEntry(value, mark);
+        return std::abs(value) > maxAmount;
+    });
+}
+
 LocalTransactionExecutor::Number& LocalTransactionExecutor::at(const std::string& key)
 {
     const auto [found, fresh] = m_numbers.try_emplace(key);
@@ -172,8 +190,7 @@ void LocalTransactionExecutor::add(const std::string& key, Amount amount)
         addFileEntry(key, false, amount);
     }
     put(key, number,
-        m_countermeasures.versionFile ? replayVersionFile(number.record)
-                                      : clampAmount(number.value + amount),
+        m_countermeasures.versionFile ? replayVersionFile(number.record) : number.value + amount,
         false);
 }
 
@@ -248,7 +265,7 @@ void LocalTransactionExecutor::addDifference(const std::string& key, Amount seen
     m_remarks.push_back(fmt::format("{} has become {} since saga {} saw {}: it adds {} to it", key,
                                     number.value, m_step.saga, seen, requested - seen));
     marker().applies("addsDifference", m_step.saga, requested - seen);
-    put(key, number, clampAmount(number.value + requested - seen), true);
+    put(key, number, number.value + requested - seen, true);
 }
 
 /// Overwrites a number. An update is lost if this saga overwrites another saga's change that it has
@@ -282,8 +299,7 @@ std::optional<std::string> LocalTransactionExecutor::overwrite(const std::string
     if (m_countermeasures.versionFile) {
         addFileEntry(key, true, requested);
     }
-    put(key, number,
-        m_countermeasures.versionFile ? replayVersionFile(number.record) : clampAmount(requested),
+    put(key, number, m_countermeasures.versionFile ? replayVersionFile(number.record) : requested,
         true);
     return std::nullopt;
 }
@@ -324,7 +340,7 @@ Amount LocalTransactionExecutor::valueOf(const Sum& sum)
         } else if (term.kind == SumTerm::Kind::Key) {
             value = read(term.name, false);
         }
-        total = clampAmount(term.minus ? total - value : total + value);
+        total += term.minus ? -value : value;
     }
     return total;
 }

@@ -37,9 +37,6 @@ struct AnomalyCounts
     std::uint32_t fuzzyReads = 0;
 };
 
-/// Clamps the value to ±maxAmount.
-Amount clampAmount(Amount value);
-
 /// Returns the value after one entry of a version file is applied to it.
 Amount applyFileEntry(Amount value, const Mark& mark);
 
@@ -84,6 +81,7 @@ private:
     }
     Number& at(const std::string& key);
     std::optional<std::string> perform(const Operation& operation);
+    [[nodiscard]] bool isOutOfRange(const std::string& key) const;
     std::optional<std::string> set(const Operation& operation, Amount requested);
     void setCommutatively(const std::string& key, Amount requested, const DifferenceBasis& basis);
     void recordPriorValue(const Operation& operation);

@@ -43,7 +43,7 @@ void insertMark(Record& record, std::size_t place, const Mark& mark)
 
 Amount applyFileEntry(Amount value, const Mark& mark)
 {
-    return clampAmount(mark.overwrites ? mark.amount : value + mark.amount);
+    return mark.overwrites ? mark.amount : value + mark.amount;
 }
 
 Amount replayVersionFile(const Record& record)

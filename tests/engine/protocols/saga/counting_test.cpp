@@ -229,6 +229,41 @@ TEST(Counting, ALowNumberOfAnotherOriginIsNotEarlier)
     EXPECT_EQ(cluster.amount("bank", "x"), 25);
 }
 
+TEST(Counting, NoMoneyVanishesInAFullAccount)
+{
+    const std::string script = "service bank x=10 service vault y=999999999999995 "
+                               "saga store(n) step a on bank: take x n undo add x n "
+                               "  step b on vault: add y n pivot "
+                               "saga force(n) step a on bank: take x n pivot "
+                               "  step b on vault: add y n retriable "
+                               "saga draw step a on vault: take y 100 pivot";
+    for (const auto mode : {Mode::Orchestrated, Mode::Choreographed}) {
+        for (const auto countermeasure :
+             {&Parameters::semanticLock, &Parameters::versionFile, &Parameters::commutative}) {
+            auto parameters = scripted(script, mode);
+            parameters.*countermeasure = true;
+            Cluster cluster(parameters);
+            const auto balances = [&] {
+                return std::pair(cluster.amount("bank", "x"), cluster.amount("vault", "y"));
+            };
+            cluster.start("store", {{"n", "6"}});
+            EXPECT_EQ(cluster.ended(), SagaState::Compensated);
+            cluster.start("store", {{"n", "5"}});
+            EXPECT_EQ(cluster.ended(), SagaState::Completed);
+            EXPECT_EQ(balances(), std::pair(Amount{5}, maxAmount));
+
+            // After the pivot, the deposit waits until there is room.
+            cluster.start("force", {{"n", "5"}});
+            cluster.run(1s);
+            EXPECT_EQ(balances(), std::pair(Amount{0}, maxAmount));
+            cluster.start("draw", {}, 2);
+            cluster.run(2s);
+            EXPECT_EQ(balances(), std::pair(Amount{0}, maxAmount - 95));
+            EXPECT_EQ(cluster.problem(), "");
+        }
+    }
+}
+
 TEST(Counting, ARetryOfSettleAfterACrashSkipsNoCompensation)
 {
     for (const auto mode : {Mode::Orchestrated, Mode::Choreographed}) {

@@ -100,13 +100,17 @@ TEST(SagaTransaction, IsDoneWholeOrNotAtAll)
     EXPECT_EQ(service.x(), 100);
 }
 
-TEST(SagaTransaction, NumbersStayWithinTheirBounds)
+TEST(SagaTransaction, IsDeclinedIfANumberWouldLeaveItsRange)
 {
     Service service;
-    for (std::uint32_t step = 0; step < 100; ++step) {
-        ASSERT_EQ(service.perform(1, "set x x + x + x + x", step), "");
+    ASSERT_EQ(service.perform(1, "set x 1000000000000000"), "");
+    for (const auto* deed :
+         {"add x 1", "take x 0 - 1", "set x x + 1", "set x 0 - x - 1", "add y x + 1"}) {
+        EXPECT_NE(service.perform(1, deed, 1), "") << deed;
+        EXPECT_EQ(service.x(), maxAmount);
     }
-    EXPECT_EQ(service.x(), maxAmount);
+    EXPECT_EQ(service.perform(1, "need x + 1 > x, set x x + x - x - 1", 1), "") << "sums are exact";
+    EXPECT_EQ(service.x(), maxAmount - 1);
 }
 
 // Richardson §4.3.1: a read is dirty if another saga may still undo the value.

@@ -161,16 +161,16 @@ TEST(StepsOfAScript, AreThoseThatTheSagaReads)
 
 TEST(StepsUnderLoad, CountAttemptsFromLongAgo)
 {
-    PlayedBoard played(
-        "cluster saga release=0.5 " // Later releases back off, and ask less often.
-        "seed=1 clientTimeout=2s clientPatience=10s clients=102 script=\"service "
-        "flights seats=1000000 service hotels rooms=1000000 service cards balance=120000000 "
-        "service mail sent=0 saga trip(price=120) step seat on flights: take seats 1 undo add "
-        "seats 1 step room on hotels: take rooms 1 undo add rooms 1 step pay on cards: take "
-        "balance price pivot step ticket on mail: add sent 1 retriable\"\n"
-        "load loop=open rate=10/s arrivals=even\nat 3.2s crash cards\nat 6.084s stop\n");
-    EXPECT_THAT(played.texts(), Contains("sent 10×"));
-    EXPECT_THAT(played.texts(), Not(Contains("sent 2×")));
+    // The reads cause so many events that the board sees only the last attempts at the payment.
+    const PlayedBoard played(R"(
+cluster saga latency=3ms clients=11 retries=20 clientTimeout=10s clientPatience=10s
+rule drop Execute to cards times 7
+request start trip from c11
+load clients=10 rate=max mix="{get seats}" keys=written
+until mail.sent == 1 within 5s
+)");
+    EXPECT_GT(played.state.event.value, 10'000U);
+    EXPECT_THAT(played.texts(), Contains("sent 8×"));
 }
 
 TEST(StepsWithoutAPlan, ComeFromTheFacetProgress)

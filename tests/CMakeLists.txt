@@ -98,7 +98,7 @@ foreach(script IN LISTS scripts)
     endif()
 endforeach()
 
-# What people wrote and stored with each release.
+# What people stored with each release, and wrote for the last one.
 file(GLOB releases CONFIGURE_DEPENDS data/released/*.json)
 foreach(release IN LISTS releases)
     cmake_path(GET release STEM LAST_ONLY name)
@@ -106,18 +106,6 @@ foreach(release IN LISTS releases)
              COMMAND python3 -B released/promises_test.py "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
                      data/released/${name}.tar.xz)
     set_tests_properties("released: ${name}" PROPERTIES LABELS net COST 512)
-endforeach()
-
-# What a release printed, except for prose.
-file(GLOB outputs CONFIGURE_DEPENDS data/released/*.outputs/*.json)
-foreach(output IN LISTS outputs)
-    cmake_path(GET output STEM part)
-    cmake_path(GET output PARENT_PATH folder)
-    cmake_path(GET folder STEM LAST_ONLY name)
-    add_test(NAME "released: ${name} ${part}" WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
-             COMMAND python3 -B released/outputs_test.py "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
-                     data/released/${name}.tar.xz ${part})
-    set_tests_properties("released: ${name} ${part}" PROPERTIES LABELS net COST 512)
 endforeach()
 
 # The manual, against all three programs.

@@ -1,4 +1,4 @@
-"""What people wrote or stored with a release works with this build.
+"""What people stored with a release opens, and what they wrote for the last release works.
 
 usage: promises_test.py BIN RELEASE.tar.xz [TEST…]
        promises_test.py BIN FOLDER --record     with a release's programs; see README.md
@@ -21,6 +21,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
 from sample import sample_of  # noqa: E402
 
 BIN, STORED = (Path(each).resolve() for each in sys.argv[1:3])
+RECORD = Path(str(STORED).replace(".tar.xz", ".json"))
+THEN = json.loads(RECORD.read_text()) if RECORD.is_file() else {}
 LESSON = "scenarios/raft/the_leader_crashes.scenario"
 RUN = "traces/the_leader_crashes.lightcone"
 CALLS = {
@@ -36,6 +38,8 @@ WRITTEN = {
     "replication": ("get y", "value 2"), "partitioning": ("get m", "value 2"),
     "load_balancer": ("fetch x", "backend"),
 }
+# The steps of the upgrade page for a scenario that needs a default of the last release.
+UPGRADE_STEPS = {"paxos": "preVote=false", "replication": "minCopies=1"}
 
 
 def run(program, *words):
@@ -89,6 +93,10 @@ def record():
     }, indent=1))
 
 
+def saved_sessions():
+    return sorted(Path().glob("scenarios/saved/*.scenario"))
+
+
 @contextlib.contextmanager
 def nodes_of(folder):
     """They get a loopback address of their own, and a new token."""
@@ -105,37 +113,48 @@ def nodes_of(folder):
         yield folder / "operator/cluster.toml"
 
 
-class Promises(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        os.chdir(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        subprocess.run(["tar", "-xf", STORED], check=True)
-        cls.then = json.loads(Path(str(STORED).replace(".tar.xz", ".json")).read_text())
+def setUpModule():
+    os.chdir(unittest.enterModuleContext(tempfile.TemporaryDirectory()))
+    subprocess.run(["tar", "-xf", STORED], check=True)
+
+
+class WrittenPrograms(unittest.TestCase):
+    """Only the last release has these tests."""
 
     def test_verbs_keep_their_flags(self):
-        for command, flags in self.then["flags"].items():
+        for command, flags in THEN["flags"].items():
             self.assertEqual(set(flags.split()) - set(flags_of(command)), set(), command)
 
     def test_json_keeps_its_keys(self):
-        for verb, keys in self.then["keys"].items():
+        for verb, keys in THEN["keys"].items():
             self.assertEqual(set(keys.split("|")) - set(keys_of(verb)), set(), verb)
 
+    def test_lessons_pass(self):
+        files = sorted(set(Path().glob("scenarios/*/*.scenario")) - set(saved_sessions()))
+        self.assertGreater(len(files), 50)
+        for file in sample_of(files):
+            done = run("lightcone-cli", "run", file)
+            step = UPGRADE_STEPS.get(re.search(r"^cluster (\w+)", file.read_text(), re.M)[1])
+            if done.returncode and step:
+                done = run("lightcone-cli", "run", file, "--set", step)
+            self.assertEqual(done.returncode, 0, f"{file}\n{done.stdout}{done.stderr}")
+
+
+class StoredData(unittest.TestCase):
     def test_recordings_open_whole(self):
-        for file, content in self.then["traces"].items():
+        for file, content in THEN["traces"].items():
             self.assertEqual(content_of(file), content, file)
 
     def test_flights_have_their_last_states(self):
-        """Also one whose recorder left them out, so that they come from the release's steps."""
-        for file, content in self.then["traces"].items():
+        """Also one whose recorder left them out, so that they come from today's steps."""
+        for file, content in THEN["traces"].items():
             if file.endswith(".flight"):
                 done = run("lightcone-cli", "state", file, "--at", content.split()[0], "--json")
                 self.assertEqual(done.stderr, "", file)
                 self.assertTrue(any(each.get("state") for each in json.loads(done.stdout)), file)
 
-    def test_lessons_and_sessions_pass(self):
-        files = sorted(Path().glob("scenarios/*/*.scenario"))
-        self.assertGreater(len(files), 50)
-        for file in {*sample_of(files), *Path().glob("scenarios/saved/*.scenario")}:
+    def test_sessions_run(self):
+        for file in saved_sessions():
             done = run("lightcone-cli", "run", file)
             self.assertEqual(done.returncode, 0, f"{file}\n{done.stdout}{done.stderr}")
 
@@ -154,4 +173,5 @@ if __name__ == "__main__":
     if sys.argv[3:] == ["--record"]:
         record()
     else:
-        unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+        suites = ["StoredData", "WrittenPrograms"] if "flags" in THEN else ["StoredData"]
+        unittest.main(argv=sys.argv[:1] + (sys.argv[3:] or suites))

@@ -93,6 +93,35 @@ TEST(Grading, ReplaysTheStudentsActs)
     EXPECT_EQ(crashed.status.reason, "A node has crashed.");
 }
 
+TEST(Grading, ComparesTheSettingsInEffect)
+{
+    const auto respelled = homework("seed=1 latency=2ms", "latency=2000us preVote=true seed=1");
+    EXPECT_EQ(gradesOf(savedAfter(respelled, ownSolution)).tasks.at(0).outcome, Graded::Solved);
+    EXPECT_EQ(gradesOf(savedAfter(homework(), ownSolution), respelled).tasks.at(0).outcome,
+              Graded::Solved);
+    const auto other = savedAfter(homework("seed=1", "seed=1 preVote=false"), ownSolution);
+    EXPECT_FALSE(lessons::grade(planOfHomework(homework()), other, "student"));
+}
+
+TEST(Grading, ReplaysAnAttemptWithTheDefaultsThatItHad)
+{
+    const auto lessonWith = [](std::string_view settings) {
+        return fmt::format("# One copy\n"
+                           "# task: Get a write acknowledged without any backup.\n"
+                           "#   goal: kind == reply and answer == done\n"
+                           "cluster replication seed=1 clientPatience=1s {}\n"
+                           "run 500ms\ncrash n2\ncrash n3\nrun 3s\nsay \"n1 is alone.\"\n",
+                           settings);
+    };
+    const auto outcomeOf = [&](std::string_view inSession, std::string_view inLesson) {
+        const auto session = savedAfter(lessonWith(inSession), "request put x 1; run 2s");
+        return gradesOf(session, lessonWith(inLesson)).tasks.at(0).outcome;
+    };
+    EXPECT_EQ(outcomeOf("minCopies=1", ""), Graded::Solved);
+    EXPECT_EQ(outcomeOf("minCopies=1", "minCopies=1"), Graded::Solved);
+    EXPECT_EQ(outcomeOf("", ""), Graded::NotSolved);
+}
+
 TEST(Grading, EndsWhereTheStudentStopped)
 {
     EXPECT_EQ(gradesOf(savedAfter(homework(), "restart n3; pause n1; run 20ms")).tasks[0].outcome,

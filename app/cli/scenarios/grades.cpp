@@ -25,7 +25,18 @@ struct GradedFile
     Result<lessons::Grades> grades;
 };
 
-/// Expands each folder in `paths` to the .scenario files below it, except the lesson's own file.
+/// Returns true if the file is named like a scenario, or contains one. Browsers and course sites
+/// change the names of files that students hand in, as in "anna.scenario.txt".
+bool isHandedInSession(const std::string& file)
+{
+    if (file.ends_with(".scenario")) {
+        return true;
+    }
+    const auto text = session::scenarioTextOf(file);
+    return text && scenario::parser::parseScenario(*text);
+}
+
+/// Expands each folder in `paths` to the sessions below it, except the lesson's own file.
 Arguments sessionFilesIn(const Arguments& paths, const std::string& lesson)
 {
     namespace fs = std::filesystem;
@@ -44,11 +55,11 @@ Arguments sessionFilesIn(const Arguments& paths, const std::string& lesson)
                 continue;
             }
             if (std::error_code ignored;
-                name.ends_with(".scenario") && entry->is_regular_file(ignored)) {
+                entry->is_regular_file(ignored) && isHandedInSession(name)) {
                 found.push_back(name);
             } else {
                 std::cerr << fmt::format(
-                    "lightcone-cli: {}: warning: not graded, because it is not a .scenario file\n",
+                    "lightcone-cli: {}: warning: not graded, because it is not a saved session\n",
                     describe::printableLine(name));
             }
         }

@@ -128,9 +128,12 @@ TEST_F(LessonVerb, GradesAFolderAsATable)
     put("class/b.scenario", lesson + "at #41 crash n3\nat #61 stop\n#: answer 1 =1+1\n");
     put("class/c.scenario", "nonsense\n");
     const auto command = "lesson " + at("class/lesson.scenario") + " --session ";
-    put("class/d.scenario.txt", lesson);
+    put("class/d.scenario.txt", lesson + "at #41 crash n2\nat #61 stop\n#: answer 1 No\n");
+    put("class/notes.txt", "Anna was ill.\n");
     const auto table = cli(command + at("class") + " --csv");
-    EXPECT_THAT(table.err, HasSubstr("d.scenario.txt: warning: not graded"));
+    EXPECT_THAT(table.err, HasSubstr("notes.txt: warning: not graded"));
+    EXPECT_THAT(table.out,
+                testing::EndsWith(at("class/d.scenario.txt") + ",1,0,solved,,No,no,\r\n"));
     EXPECT_EQ(table.status, 2);
     EXPECT_THAT(
         table.out,

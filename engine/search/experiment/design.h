@@ -21,7 +21,6 @@ struct Variation
     std::string key;
     std::vector<std::string> values;
     SourcePosition location = noLocation;
-    std::string withoutPercent{}; ///< the first value written without the % sign that others have
 };
 
 struct MeasureLine

@@ -3,6 +3,7 @@
 #include "engine/core/ascii.h"
 #include "engine/faults/actions/suggestion.h"
 #include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/new_run.h"
 #include "engine/search/experiment/values.h"
 #include "engine/search/support/thread_pool.h"
 
@@ -241,6 +242,38 @@ void openLoad(Experiment& experiment, scenario::parser::Line& line)
     experiment.opensLoad = true;
 }
 
+/// Adds the settings without which the measure would give a wrong answer. Infinitely fast nodes
+/// have no capacity, and a node that coordinates all requests serves no stale read. Keeps what the
+/// design sets or varies, and the events of a design that forks a run or names event numbers.
+void provideSettings(Experiment& experiment)
+{
+    auto& design = experiment.design;
+    if (hasFork(design) || std::ranges::any_of(design.lines, isAtEvent, &RunLine::line)) {
+        return;
+    }
+    const auto addUnlessChosen = [&](const std::vector<Setting>& settings) {
+        const bool isChosen = std::ranges::any_of(settings, [&](const Setting& each) {
+            return !valueOf(design.cluster.settings, each.key).empty()
+                || std::ranges::contains(design.variations, each.key, &Variation::key);
+        });
+        if (!isChosen) {
+            for (const auto& each : settings) {
+                assignSetting(design.cluster.settings, each.key, each.value);
+            }
+            experiment.cluster = orThrowAt(design.cluster.position, clusterOf(design));
+        }
+    };
+    if (measuresCapacity(experiment)) {
+        addUnlessChosen(scenario::parser::measuredLimitsFor(experiment.cluster->about.card));
+    }
+    const bool hasLoad = std::ranges::any_of(design.lines, [](const RunLine& each) {
+        return actAs<faults::actions::Load>(each.line) != nullptr;
+    });
+    if (experiment.measure.name == "staleReads" && hasLoad) {
+        addUnlessChosen({{"spreadClients", "true"}});
+    }
+}
+
 /// Adds enough clients for the loads that are, or will become, open-loop. Does nothing if the
 /// design sets the number of clients, or if it forks a run, whose shared prefix must not change.
 void provideClients(Experiment& experiment)
@@ -369,9 +402,9 @@ Result<Sample> sampleOfRun(const Experiment& experiment, std::size_t run, const 
     }
 }
 
-} // namespace
+enum class MissingSettings : std::uint8_t { Provide, Keep };
 
-Result<Experiment> prepare(ExperimentDesign design)
+Result<Experiment> prepareWith(ExperimentDesign design, MissingSettings missing)
 {
     const auto cluster = clusterOf(design);
     if (!cluster) {
@@ -385,6 +418,9 @@ Result<Experiment> prepare(ExperimentDesign design)
         makeCases(experiment);
         bindMeasure(experiment);
         bindReferences(experiment);
+        if (missing == MissingSettings::Provide) {
+            provideSettings(experiment);
+        }
         provideClients(experiment);
         for (auto& each : experiment.cases) {
             planCase(experiment, each);
@@ -400,6 +436,27 @@ Result<Experiment> prepare(ExperimentDesign design)
             why.line != 0 || varied.empty() ? why : failAt(varied.front().location, why.message));
     }
     return experiment;
+}
+
+} // namespace
+
+Result<Experiment> prepare(ExperimentDesign design)
+{
+    return prepareWith(std::move(design), MissingSettings::Provide);
+}
+
+Result<Experiment> prepareStored(ExperimentDesign design)
+{
+    return prepareWith(std::move(design), MissingSettings::Keep);
+}
+
+bool measuresCapacity(const Experiment& experiment)
+{
+    const bool variesRate =
+        std::ranges::contains(experiment.design.variations, "load.rate", &Variation::key);
+    return experiment.measure.name == "throughput"
+        || (variesRate && experiment.measure.needs == MeasureCard::Needs::OpenLoad)
+        || (experiment.bound && loadVariationOf(experiment));
 }
 
 std::optional<std::size_t> workloadVariationOf(const Experiment& experiment)

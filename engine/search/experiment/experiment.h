@@ -57,6 +57,13 @@ struct Experiment
 /// can run.
 Result<Experiment> prepare(ExperimentDesign);
 
+/// Like prepare(), for the design of stored results. It adds no setting that the measure needs,
+/// because the design already has the settings with which its runs were made.
+Result<Experiment> prepareStored(ExperimentDesign);
+
+/// Returns true if the result depends on how much load the nodes can take.
+bool measuresCapacity(const Experiment&);
+
 /// Of two variations, returns the one that sets the workload or another circumstance. Cases are
 /// compared only if they have the same value of it. Returns nullopt if all cases are compared.
 std::optional<std::size_t> workloadVariationOf(const Experiment&);

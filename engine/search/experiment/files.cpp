@@ -293,7 +293,7 @@ Result<void> mergeShard(std::optional<ExperimentResults>& results, const json::v
     const std::string_view text = shard.at("experiment").as_string();
     if (!results) {
         const auto design = parseDesign(text, {});
-        const auto prepared = design ? prepare(*design) : design.error();
+        const auto prepared = design ? prepareStored(*design) : design.error();
         if (!prepared) {
             return fail(prepared.error().message);
         }

@@ -145,15 +145,6 @@ private:
                             "for a free one. The setting “clients” changes that.",
                             {clientCountText(m_experiment, m_translate)}));
         }
-        for (const auto& each : m_experiment.design.variations) {
-            if (const auto share =
-                    parseMetricValue(each.withoutPercent, analysis::metrics::Unit::Share)) {
-                remarks.push_back(
-                    m_translate("{a} has no % sign, so it means {b}.",
-                                {each.key + "=" + each.withoutPercent,
-                                 metricText(*share, analysis::metrics::Unit::Share, m_translate)}));
-            }
-        }
     }
 
     /// Adds remarks on what the simulation does not model, but only if that decides the result:
@@ -171,12 +162,9 @@ private:
                 return each.plan && holds(each.plan->settings);
             });
         };
-        const bool variesLoad =
-            std::ranges::contains(design.variations, "load.rate", &Variation::key);
-        if ((measure.name == "throughput"
-             || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
-            && !anyCase(
-                [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
+        if (measuresCapacity(m_experiment) && !anyCase([](const sim::Settings& each) {
+                return each.cpuTime > Duration::zero();
+            })) {
             remarks.push_back(
                 m_translate("Steps take no CPU time here, so the result does not show a "
                             "node's capacity. Lightcone's real nodes have about {a}.",
@@ -190,6 +178,13 @@ private:
                     "nodes are saturated, adding other nodes does not raise throughput.",
                     {front->name}));
             }
+        }
+        if (measuresCapacity(m_experiment) && std::ranges::all_of(limits, [&](const auto& each) {
+                return valueOf(design.cluster.settings, each.key) == each.value;
+            })) {
+            remarks.push_back(
+                m_translate("Each node is as fast as Lightcone's real nodes here: {a}.",
+                            {faults::actions::toText(limits)}));
         }
         const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
             const auto* act = actAs<faults::actions::NodeAction>(each.line);

@@ -38,8 +38,6 @@ Result<void> sharePercent(Variation& variation, const std::function<bool(std::st
 {
     std::vector<std::string> bare;
     std::vector<std::string> shared;
-    std::vector<double> asWritten;
-    std::vector<double> asPercent;
     for (const auto& value : variation.values) {
         const bool hasSign = value.ends_with('%');
         const auto number =
@@ -51,24 +49,19 @@ Result<void> sharePercent(Variation& variation, const std::function<bool(std::st
             bare.push_back(value);
         }
         shared.push_back(hasSign ? value : value + "%");
-        asWritten.push_back(hasSign ? *number : *number * 100);
-        asPercent.push_back(*number);
     }
     if (bare.empty() || std::ranges::none_of(variation.values, [](const std::string& each) {
             return each.ends_with('%');
         })) {
         return {};
     }
-    if (!std::ranges::all_of(bare, isValue)) {
-        variation.values = std::move(shared);
-    } else if (std::ranges::is_sorted(asPercent) && !std::ranges::is_sorted(asWritten)) {
+    if (std::ranges::all_of(bare, isValue)) {
         return fail(fmt::format("'{0}' may mean {0}% or {1:g}%: expected % after each value, as in "
                                 "'{2}={3}', or after none",
                                 bare.front(), 100 * *trace::parsedNumber<double>(bare.front()),
                                 variation.key, valuesText(shared)));
-    } else {
-        variation.withoutPercent = bare.front();
     }
+    variation.values = std::move(shared);
     return {};
 }
 

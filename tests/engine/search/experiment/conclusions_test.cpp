@@ -131,11 +131,11 @@ TEST(SpreadClients, RevealStaleReadsAndAreNamedInTheResult)
             + "\nload loop=open rate=200/s mix=\"put:1 get:1\" keys=1\nrun 1s\nseeds 3\nmeasure "
               "staleReads");
     };
-    const auto together = with("");
+    const auto together = with("spreadClients=false");
     EXPECT_EQ(together.outcome.cases[0].mean, 0);
     EXPECT_THAT(summaryTextOf(together, {}).clients,
                 testing::StartsWith("All clients ask n1 first; spreadClients=true"));
-    const auto spread = with("spreadClients=true");
+    const auto spread = with("");
     EXPECT_GT(spread.outcome.cases[0].mean, 0);
     EXPECT_EQ(summaryTextOf(spread, {}).clients, "The clients are spread over n1, n2 and n3.");
 }

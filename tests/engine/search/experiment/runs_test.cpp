@@ -221,12 +221,15 @@ TEST(Experiment, ReadsShortListsOfValuesUnlessTheyAreInDoubt)
     EXPECT_EQ(valuesOf("latency=1ms..3ms"), "1ms..3ms");
     EXPECT_THAT(valuesOf("nodes=1..4000000000"), HasSubstr("an ascending range of at most 64"));
     EXPECT_EQ(valuesOf("loss=0, 1, 2, 5%"), "0%, 1%, 2%, 5%");
-    EXPECT_EQ(valuesOf("loss=0, 0.01, 5%"), "0%, 1%, 5%");
+    EXPECT_EQ(valuesOf("loss=0, 0.01, 0.05"), "0%, 1%, 5%");
+    EXPECT_EQ(valuesOf("loss=0, 5%"), "0%, 5%");
     EXPECT_EQ(valuesOf("loss=0, 0.5, 1, 5%"),
               "'0.5' may mean 0.5% or 50%: expected % after each value, as in 'loss=0%, 0.5%, 1%, "
               "5%', or after none");
-    EXPECT_THAT(studied("cluster raft\nrun 1ms\nvary loss=0.01, 5%\nseeds 1"),
-                hasRemark("loss=0.01 has no % sign, so it means 1 %."));
+    for (const std::string mixed : {"1, 0.5%", "0.01, 5%", "5%, 0.5"}) {
+        const auto design = parseDesign("cluster raft\nload\nrun 1s\nvary loss=" + mixed, {});
+        EXPECT_FALSE(prepare(design.value())) << mixed;
+    }
 }
 
 TEST(Experiment, KnowsMeasuresAsPeopleWriteThem)

@@ -10,12 +10,11 @@
 #include "engine/real/cluster/round_trip.h"
 #include "engine/real/cluster/storage/folder.h"
 #include "engine/real/cluster/transport/certificates.h"
+#include "engine/real/cluster/transport/operator_token.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <fmt/format.h>
-#include <openssl/rand.h>
 
 namespace lightcone::node_program {
 
@@ -28,17 +27,6 @@ using Assignments = std::vector<std::pair<std::string, std::string>>;
 /// The round-trip time that is assumed for hosts other than loopback. It is long enough for a link
 /// between two continents.
 constexpr Duration usualRoundTrip = std::chrono::milliseconds(150);
-
-std::string newToken()
-{
-    std::array<unsigned char, 24> bytes{};
-    RAND_bytes(bytes.data(), static_cast<int>(bytes.size()));
-    std::string out;
-    for (const auto byte : bytes) {
-        out += fmt::format("{:02x}", byte);
-    }
-    return out;
-}
 
 /// Writes the files of one cluster.
 class ClusterWriter
@@ -63,7 +51,7 @@ public:
         if (m_options.tls) {
             makeAuthority();
         } else {
-            m_folders.token = newToken();
+            m_folders.token = required(real::cluster::randomToken());
         }
         for (const auto& member : m_folders.members) {
             makeNode(member);

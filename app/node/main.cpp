@@ -109,7 +109,7 @@ options::options_description nodeOptions()
     add("certificate", text("FILE"), "TLS: the node's certificate (PEM file)");
     add("key", text("FILE"), "TLS: the node's private key (PEM file)");
     add("token-file", text("FILE"),
-        "without TLS, on loopback: the file with the token for control connections");
+        "without TLS: the file with an operator's token, which the control port then requires");
     add("allow-faults", "allow operators to inject faults into this node");
     add("log-level", text("LEVEL"), "debug, info, warning or error");
     add("log-format", text("FORMAT"), "text or json, on stderr");

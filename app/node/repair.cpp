@@ -309,7 +309,6 @@ std::vector<std::string> checkOthersAreDown(const RepairOptions& repair,
     hello.software = "lightcone-node recover";
     hello.cluster = settings.cluster;
     hello.protocol = card.id;
-    hello.shapes = real::cluster::exchangedShapes(card);
     hello.from = settings.self;
     hello.belongs.clusterId = settings.clusterId;
     hello.belongs.exchanged = real::cluster::messageShapes(card);

@@ -21,6 +21,8 @@ void addClusterOptions(Options& given)
         "ca", options::value<std::string>(), "the same as --authority")(
         "certificate", options::value<std::string>(), "TLS: the client certificate (PEM file)")(
         "key", options::value<std::string>(), "TLS: the client's private key (PEM file)")(
+        "token-file", options::value<std::string>(),
+        "without TLS: the file with the operator's token")(
         "answer-timeout", options::value<std::string>()->default_value("500ms"),
         "how long to wait for a node's response before trying the next node; the default grows on "
         "a slow network")(
@@ -86,6 +88,7 @@ real::cluster::ClientPlan clientPlanOf(const Options& given, const std::string& 
         plan.cluster = file.cluster;
         plan.clusterId = file.clusterId;
         plan.protocol = file.protocol;
+        plan.token = file.token;
         tlsFiles = file.tls;
         addresses.clear();
         for (const auto& member : file.members) {
@@ -96,6 +99,7 @@ real::cluster::ClientPlan clientPlanOf(const Options& given, const std::string& 
     plan.cluster = given.find("cluster").value_or(plan.cluster);
     plan.protocol = given.find("protocol").value_or(plan.protocol);
     plan.tls = tlsOf(given, tlsFiles);
+    plan.token = tokenOf(given).value_or(plan.token);
     plan.settings.timeout = durationOf(given, "answer-timeout");
     plan.settings.patience = durationOf(given, "timeout");
     plan.adaptsTimeout = given.isDefault("answer-timeout");
@@ -103,19 +107,18 @@ real::cluster::ClientPlan clientPlanOf(const Options& given, const std::string& 
     return plan;
 }
 
-real::cluster::AdminPlan adminPlanOf(const Options& given, const std::string& where,
+real::cluster::AdminPlan adminPlanOf(const std::string& where,
                                      const real::cluster::ClientPlan& client)
 {
     real::cluster::AdminPlan plan;
     plan.tls = client.tls;
     // One timeout each for connecting, the TLS handshake, the hello and the request.
     plan.timeout = 4 * client.settings.timeout;
-    plan.hello = real::cluster::explorersHello(client.software, client.cluster, {});
+    plan.hello = real::cluster::explorersHello(client.software, client.cluster, client.token);
     plan.hello.protocol = client.protocol;
     plan.hello.belongs.clusterId = client.clusterId;
     if (isClusterFile(where)) {
         const auto file = required(real::cluster::readClusterFile(where));
-        plan.hello.token = file.token;
         plan.peers = client.addresses;
         for (const auto& member : file.members) {
             plan.addresses.push_back(member.control);
@@ -125,7 +128,6 @@ real::cluster::AdminPlan adminPlanOf(const Options& given, const std::string& wh
             plan.addresses.push_back(address.text());
         }
     }
-    plan.hello.token = tokenOf(given).value_or(plan.hello.token);
     return plan;
 }
 

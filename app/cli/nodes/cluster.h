@@ -29,8 +29,7 @@ real::cluster::ClientPlan clientPlanOf(const Options&, const std::string& where)
 
 /// Returns the plan for the same cluster's control ports. Here, addresses in `where` are control
 /// ports.
-real::cluster::AdminPlan adminPlanOf(const Options&, const std::string& where,
-                                     const real::cluster::ClientPlan&);
+real::cluster::AdminPlan adminPlanOf(const std::string& where, const real::cluster::ClientPlan&);
 
 /// Returns the files that are read to reach the cluster: the cluster file, the certificates, the
 /// key and the token.

@@ -14,14 +14,10 @@ std::string uncheckedIn(const real::cluster::ClusterHealth& health)
 {
     std::string lines;
     for (const auto& member : health.members) {
-        if (member.votes && member.status.stateBytes < 0) {
-            lines += fmt::format(
-                "not checked: {}: {}\n", member.name,
-                member.whyDown.empty()
-                    ? "its release does not report faults; restart the node to remove them"
-                    : member.whyDown
-                        + "; faults may still be active there, so run heal again when the node "
-                          "responds");
+        if (member.votes && !member.whyDown.empty()) {
+            lines += fmt::format("not checked: {}: {}; faults may still be active there, so run "
+                                 "heal again when the node responds\n",
+                                 member.name, member.whyDown);
         }
     }
     return lines;

@@ -6,7 +6,6 @@
 #include "engine/real/cluster/admin/cluster_folders.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/roster.h"
-#include "engine/real/cluster/released.h"
 #include "engine/real/cluster/storage/filesystem.h"
 
 #include <boost/json.hpp>
@@ -142,8 +141,13 @@ private:
     {
         const auto& known = m_link.admin().fullestResponse();
         const auto& card = m_protocol.card();
-        const auto given = required(real::cluster::decodeParameters(
-            m_protocol, known.welcome.shapes, known.terms.parameters));
+        if (known.welcome.shapes != real::cluster::watchedShapes(card)) {
+            refuse(fmt::format("a member runs another build of {} ({}), whose parameters this "
+                               "build cannot read: upgrade all nodes first",
+                               card.id, real::cluster::printable(known.welcome.software)));
+        }
+        const auto given =
+            required(real::cluster::decodeTermsParameters(m_protocol, known.terms.parameters));
         const auto setup = required(real::cluster::withOneMoreSpare(m_protocol, given));
         real::cluster::ClusterFolders folders{m_root, m_link.health().cluster,
                                               known.welcome.belongs.clusterId, card.id};
@@ -221,14 +225,10 @@ const node::Protocol& changeableProtocol(OperatorConnection& link)
                + " cannot add or remove members; "
                  "'lightcone-node inspect' shows how to repair a member");
     }
-    if (!link.admin().fullestResponse().terms.whyNoRequests.empty()) {
-        refuse("expected the certificate of an operator, found an observer's");
-    }
-    for (const auto& member : health.members) {
-        if (member.whyDown.empty() && member.status.upSeconds < 0) {
-            refuse(member.name
-                   + " runs a build that does not support membership changes: upgrade it first");
-        }
+    if (const auto& why = link.admin().fullestResponse().terms.whyNoRequests; !why.empty()) {
+        refuse(link.admin().plan().tls
+                   ? "expected the certificate of an operator, found an observer's"
+                   : real::cluster::printable(why));
     }
     return *protocol;
 }

@@ -23,14 +23,12 @@ real::cluster::ClientPlan operatorsPlan(const Options& given, const std::string&
 void addOperatorOptions(Options& given)
 {
     addClusterOptions(given);
-    given.add()("token-file", options::value<std::string>(),
-                "without TLS: the file with the token for the control ports");
     given.addPositionalList("words");
 }
 
 OperatorConnection::OperatorConnection(const Options& given, const std::string& where)
     : m_client(operatorsPlan(given, where))
-    , m_admin(adminPlanOf(given, where, m_client))
+    , m_admin(adminPlanOf(where, m_client))
 {
     const auto end = real::cluster::steadyNow() + m_client.settings.patience;
     for (auto reached = refresh(); !reached; reached = refresh()) {

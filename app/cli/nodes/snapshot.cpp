@@ -1,11 +1,11 @@
 #include "app/cli/nodes/operator_connection.h"
 #include "engine/core/output_file.h"
+#include "engine/describe/codec.h"
 #include "engine/describe/described.h"
 #include "engine/language/plural.h"
 #include "engine/node/catalog.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/restore/restore_fence.h"
-#include "engine/real/cluster/released.h"
 #include "engine/real/cluster/storage/filesystem.h"
 #include "engine/real/cluster/storage/log_format.h"
 
@@ -32,12 +32,14 @@ Result<describe::Value> stateOfMember(OperatorConnection& link, const node::Card
     if (!answer.whyNot.empty()) {
         return fail(member.name + " did not send its state: " + answer.whyNot);
     }
-    if (!real::cluster::hasCompatibleTypes(card, answer.welcome.shapes)) {
-        return fail(member.name + " runs another build of " + card.id
-                    + ", whose state this build cannot read");
+    if (answer.welcome.shapes != real::cluster::watchedShapes(card)) {
+        return fail(fmt::format("{} runs another build of {} ({}), whose state this build cannot "
+                                "read: use the lightcone-cli of that build",
+                                member.name, card.id,
+                                real::cluster::printable(answer.welcome.software)));
     }
     const auto checkpoint = describe::fromBytes<real::cluster::Checkpoint>(answer.body);
-    return checkpoint ? real::cluster::decodeState(card, checkpoint->state) : checkpoint.error();
+    return checkpoint ? describe::decodeValue(card.state, checkpoint->state) : checkpoint.error();
 }
 
 /// Refreshes the health. Returns the member's applied index if it still leads in the same term.
@@ -76,8 +78,7 @@ std::string followerAt(OperatorConnection& link, std::int64_t index)
 }
 
 /// Returns a state that includes all writes which `answerer` has applied. Prefers a follower's
-/// state: a node of release 0.4 pauses while it encodes its state, and a leader that pauses loses
-/// its leadership.
+/// state: encoding and sending a large state would slow the leader down.
 Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Card& card,
                                        NodeId answerer, std::string& source)
 {

@@ -178,7 +178,7 @@ int watchCluster(const Arguments& arguments)
     given.add()("authority", text(), "TLS: the cluster's CA certificate (PEM file)")(
         "certificate", text(), "TLS: the client certificate (PEM file)")(
         "key", text(), "TLS: the client's private key (PEM file)")(
-        "token-file", text(), "without TLS: the file with the token for the control ports");
+        "token-file", text(), "without TLS: the file with the operator's token");
     given.add()("user", text(),
                 "user name for a real system; the password comes from the environment variables of "
                 "that system's client")("group", text(),

@@ -1,9 +1,12 @@
 #include "engine/real/cluster/released.h"
 
+#include "engine/core/hash.h"
 #include "engine/describe/codec.h"
 #include "engine/describe/text.h"
+#include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
 #include "engine/node/releases.h"
+#include "engine/real/cluster/source/live_plan.h"
 #include "engine/real/cluster/wire/messages.h"
 
 #include <algorithm>
@@ -12,6 +15,10 @@
 namespace lightcone::real::cluster {
 
 namespace {
+
+constexpr std::uint32_t adjustingWire = 3;
+constexpr std::uint32_t deadlineWire = 4;
+constexpr std::uint32_t admissionWire = 5;
 
 /// A protocol as it was in an earlier release. Later releases only append parameters, state fields
 /// and enum values, so the old ones are a prefix of the current ones.
@@ -155,7 +162,15 @@ std::uint64_t shapesInRelease(node::Card card, const ReleasedProtocol& released)
 {
     card.behaviour = released.behaviour;
     card.state = stateInRelease(card, released);
-    return watchedShapes(card);
+    Hasher hasher;
+    hasher.add(card.id);
+    for (const auto& shape : {card.state, card.message, card.request, card.reply, card.write}) {
+        hasher.add(describe::fingerprint(*shape));
+    }
+    if (card.behaviour != node::Card{}.behaviour) {
+        hasher.add(std::uint64_t{card.behaviour});
+    }
+    return hasher.value();
 }
 
 /// Returns the release whose nodes announce this fingerprint, or nullptr if there is none.
@@ -309,6 +324,22 @@ Result<ReplayParameters> replayParametersOf(const node::Protocol& protocol, std:
     const auto* released = releasedOf(card, shapes);
     return released != nullptr ? repetitionOfRelease(card, *released, *all)
                                : ReplayParameters{*all};
+}
+
+Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
+                          const std::string& software, BytesView encodedParameters)
+{
+    const auto* protocol = node::findProtocol(protocolId);
+    if (protocol == nullptr) {
+        return fail("the nodes run '" + protocolId + "', which this build does not know");
+    }
+    if (!hasCompatibleTypes(protocol->card(), shapes)) {
+        return fail("the nodes run an incompatible build of " + protocolId + " (" + software
+                    + "), which this build cannot replay");
+    }
+    const auto repetition = replayParametersOf(*protocol, shapes, encodedParameters);
+    const auto plan = repetition ? livePlan(*protocol, repetition->parameters) : repetition.error();
+    return plan ? Result<LivePlan>(LivePlan{*plan, repetition->exact}) : plan.error();
 }
 
 } // namespace lightcone::real::cluster

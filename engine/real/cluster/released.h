@@ -4,6 +4,7 @@
 #include "engine/core/error.h"
 #include "engine/describe/value.h"
 #include "engine/node/protocol.h"
+#include "engine/scenario/parser/plan.h"
 
 #include <cstdint>
 #include <optional>
@@ -67,5 +68,15 @@ struct ReplayParameters
 /// hasCompatibleTypes() must hold for `shapes`.
 Result<ReplayParameters> replayParametersOf(const node::Protocol&, std::uint64_t shapes,
                                             BytesView parameters);
+
+struct LivePlan
+{
+    scenario::parser::PlanPtr plan;
+    bool exact = true; ///< see ReplayParameters::exact
+};
+
+/// Builds the plan for replaying a recording.
+Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
+                          const std::string& software, BytesView encodedParameters);
 
 } // namespace lightcone::real::cluster

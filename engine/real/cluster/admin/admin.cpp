@@ -225,6 +225,8 @@ ClusterHealth AdminClient::healthOrLastKnown()
             if (const auto* status = json.find_pointer("/status", ignored);
                 status != nullptr && status->is_object()) {
                 member.status = statusFrom(status->get_object());
+            } else {
+                member.whyDown = "its response has no status";
             }
             if (const auto* reported = json.find_pointer("/needs", ignored)) {
                 needs = *reported;

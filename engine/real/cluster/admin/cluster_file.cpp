@@ -3,14 +3,11 @@
 #include "engine/real/cluster/wire/address.h"
 
 #include <algorithm>
-#include <fstream>
 #include <utility>
 
 namespace lightcone::real::cluster {
 
 namespace {
-
-constexpr std::size_t longestToken = 256;
 
 /// Wraps a string in a successful Result. An implicit conversion would be ambiguous, because a
 /// string also converts to Error.
@@ -102,25 +99,6 @@ Result<TlsFiles> readTlsFiles(TomlTable& root, const TomlFile& file)
         return finished.error();
     }
     return files;
-}
-
-Result<std::string> readTokenFile(const std::string& path)
-{
-    std::ifstream in(path, std::ios::binary);
-    std::string token(longestToken + 1, '\0');
-    if (in) {
-        in.read(token.data(), static_cast<std::streamsize>(token.size()));
-        token.resize(static_cast<std::size_t>(in.gcount()));
-    }
-    if (!in && !in.eof()) {
-        return Error{"cannot read the token", path};
-    }
-    const auto end = token.find_last_not_of(" \t\r\n");
-    token.resize(end == std::string::npos ? 0 : end + 1);
-    if (token.empty() || token.size() > longestToken) {
-        return Error{"expected a token of 1 to 256 bytes", path};
-    }
-    return found(std::move(token));
 }
 
 Result<ClusterFile> readClusterFile(const std::string& path)

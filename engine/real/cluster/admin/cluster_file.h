@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/real/cluster/admin/toml_reader.h"
+#include "engine/real/cluster/transport/operator_token.h"
 #include "engine/real/cluster/transport/tls.h"
 #include "engine/real/cluster/wire/messages.h"
 
@@ -27,6 +28,5 @@ Result<ClusterFile> readClusterFile(const std::string& path);
 // These read the sections that node files and cluster files have in common.
 Result<std::vector<MemberAddress>> readMembers(TomlTable& root);
 Result<TlsFiles> readTlsFiles(TomlTable& root, const TomlFile& file);
-Result<std::string> readTokenFile(const std::string& path);
 
 } // namespace lightcone::real::cluster

@@ -109,22 +109,14 @@ void addReported(ClusterHealth& health, const MemberHealth& member)
     const auto& status = member.status;
     const auto& name = member.name;
     auto& all = health.symptoms;
-    if (status.upSeconds < 0) {
-        all.push_back({"noStatus", name, "", name + " answers, but its build reports no status"});
-    }
     for (const auto& each : status.conditions) {
         if (each.name != pausedCondition) { // a pause is listed below, as an injected fault
             const auto text = each.name == "refuses"
-                ? refusalFacts(each.text) + "; " + adviceFor(Diagnosis::Refused)
+                ? each.text + "; " + adviceFor(Diagnosis::Refused)
                 : each.text;
             all.push_back(
                 {each.name, name, each.peer, fmt::format("{}: {}", name, text), each.level});
         }
-    }
-    // Releases up to 0.4 report no conditions, only the texts of their alarms.
-    for (std::size_t i = 0; i < status.alarms.size() && status.conditions.empty(); ++i) {
-        all.push_back({status.role == "aside" ? trace::asideSymptom : "alarm", name,
-                       std::to_string(i + 1), name + ": " + status.alarms[i]});
     }
     for (const auto& peer : status.unreached) {
         const auto* other = health.member(peer);
@@ -238,24 +230,6 @@ void noteTooFewLeft(ClusterHealth& health, const std::vector<QuorumRequirement>&
                            fmt::join(names, ", "), best.second)});
 }
 
-void noteEarlierReleases(ClusterHealth& health)
-{
-    std::vector<std::string> names;
-    for (const auto& member : health.members) {
-        if (member.status.upSeconds >= 0 && !member.status.hasConditions) {
-            names.push_back(member.name);
-        }
-    }
-    if (!names.empty()) {
-        health.symptoms.push_back(
-            {"earlierRelease", "", "",
-             fmt::format(
-                 "injected faults and the protocol's own alarms on {}: that needs release 0.5",
-                 fmt::join(names, ", ")),
-             Symptom::Level::Unwatched});
-    }
-}
-
 /// Returns the names of the running voters whose status reports this method of comparing data.
 std::vector<std::string> membersThat(const ClusterHealth& health, std::string_view comparison)
 {
@@ -321,7 +295,6 @@ void concludeComparison(ClusterHealth& health, const std::vector<std::string>& r
 
 void concludeChecks(ClusterHealth& health)
 {
-    const auto earlier = membersThat(health, "");
     const auto replicas = membersThat(health, comparesByHash);
     const auto mayBeReplica = [](const MemberHealth& each) {
         return each.votes && each.status.comparison != nothingToCompare;
@@ -334,11 +307,6 @@ void concludeChecks(ClusterHealth& health)
                             "it must be equal",
                             namesText(others)));
         }
-    }
-    if (!earlier.empty()) {
-        health.unchecked.push_back(
-            fmt::format("the data of {} is neither compared nor watched: that needs release 0.4",
-                        namesText(earlier)));
     }
 }
 
@@ -357,11 +325,9 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
     health.leader = best.status.leads && !isPaused(best) ? best.name : "";
     std::int64_t committed = -1;
     std::int64_t committedBefore = -1;
-    bool allReport = true;
     for (auto& member : health.members) {
         committed = std::max(committed, member.status.committed);
         committedBefore = std::max(committedBefore, member.status.committedBefore);
-        allReport = allReport && (!member.whyDown.empty() || member.status.upSeconds >= 0);
         member.removed = std::ranges::any_of(health.members, [&](const MemberHealth& other) {
             return std::ranges::contains(other.status.removed, member.name);
         });
@@ -377,7 +343,7 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
         const auto& role = each.status.role;
         return role == "backup" || role == "fenced" || role == "follower";
     });
-    if (health.leader.empty() && allReport && !isSingle
+    if (health.leader.empty() && !isSingle
         && (committed > 0 || awaitsLeader || !best.status.voters.empty())) {
         const bool allAnswer = std::ranges::all_of(health.members, [](const MemberHealth& each) {
             return !each.votes || each.whyDown.empty();
@@ -409,7 +375,6 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
                 .push_back(each.text);
         }
     }
-    noteEarlierReleases(health);
     concludeChecks(health);
 }
 

@@ -16,7 +16,7 @@ struct MemberHealth
     std::string control{};
     std::string whyDown{}; ///< empty if the member responded
     std::string software{};
-    NodeStatus status{}; ///< empty for release 0.1.0, which reports no status
+    NodeStatus status{}; ///< empty unless the member responded
     std::int64_t lag = -1; ///< committed entries behind the most advanced member; -1 if unknown
     bool votes = true; ///< false for a spare, and for a member that is still joining
     bool removed = false;

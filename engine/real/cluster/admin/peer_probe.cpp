@@ -55,7 +55,7 @@ std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr& tls,
             io.get_executor(), {*address, tls, member.name, hello, {}},
             [&, member](const ConnectionPtr&, const Welcome& welcome) -> ReceiverPtr {
                 --open;
-                note({member, welcome.presence.value_or(PeerStatus{})});
+                note({member, welcome.presence});
                 std::ranges::for_each(welcome.members, ask);
                 return nullptr;
             },

@@ -11,7 +11,7 @@ namespace lightcone::real::cluster {
 struct RunningPeer
 {
     MemberAddress member{};
-    PeerStatus presence{}; ///< the default for earlier releases, which send no status
+    PeerStatus presence{}; ///< the default if the member has rejected the probe
     bool hasRemovedAsker = false;
 };
 

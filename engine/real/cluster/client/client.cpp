@@ -100,7 +100,6 @@ private:
         MemberAddress member{};
         Address address{};
         ConnectionPtr connection{};
-        std::uint32_t wire = oldestWire; ///< the connection's wire version
         Instant sentAt{}; ///< when the last request was sent, or else when the Welcome arrived
         std::unique_ptr<Dial> dial{};
         std::vector<node::Client::Transmit> pending{}; ///< requests to send once connected
@@ -171,6 +170,7 @@ private:
         plan.hello.cluster = m_plan.cluster;
         plan.hello.belongs.clusterId = m_plan.clusterId;
         plan.hello.protocol = m_plan.protocol;
+        plan.hello.token = m_plan.token;
         plan.settings = m_plan.transport;
         return plan;
     }
@@ -214,7 +214,6 @@ private:
         }
         auto& server = m_servers[welcome.node];
         server.connection = connection;
-        server.wire = welcome.version;
         server.sentAt = steadyNow();
         m_plan.cluster = welcome.cluster;
         if (!welcome.belongs.clusterId.empty()) {
@@ -240,8 +239,7 @@ private:
             return fail("the cluster runs '" + m_welcome.protocol
                         + "', a protocol that this build does not know");
         }
-        if (m_welcome.shapes != exchangedShapes(protocol->card())
-            && m_welcome.belongs.exchanged != messageShapes(protocol->card())) {
+        if (m_welcome.belongs.exchanged != messageShapes(protocol->card())) {
             return fail("the cluster runs an incompatible build of " + m_welcome.protocol + " ("
                         + m_welcome.software + "), whose request types differ");
         }
@@ -318,7 +316,7 @@ private:
             header.timeLeft = m_clients[*waiter].timeLeft(now);
             header.age = m_plan.settings.patience - header.timeLeft;
         }
-        const auto kind = append(header, m_head, server.wire);
+        const auto kind = append(header, m_head);
         what.body->encode(m_body);
         // If the queue is full, the node cannot keep up. The request is then dropped, and times
         // out.
@@ -331,7 +329,6 @@ private:
         m_seedAddresses->probe(); // a member may have been down during earlier probes
         auto plan = dialPlan(m_seedAddresses->addressOf(id, server.address));
         plan.hello.protocol = m_welcome.protocol;
-        plan.hello.shapes = m_welcome.shapes;
         plan.hello.belongs.exchanged = messageShapes(m_protocol->card());
         plan.hello.to = id;
         plan.name = m_plan.tls ? server.member.name : "";
@@ -345,7 +342,6 @@ private:
                 }
                 inside->addNewMembers(welcome.members);
                 inside->m_servers[id].connection = connection;
-                inside->m_servers[id].wire = welcome.version;
                 inside->m_servers[id].sentAt = steadyNow();
                 boost::asio::post(inside->m_executor, [self, id] {
                     if (const auto still = self.lock(); still && !still->m_over) {

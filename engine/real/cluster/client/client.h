@@ -48,6 +48,8 @@ struct ClientPlan
     // and the round trip to it.
     bool adaptsTimeout = false;
     bool adaptsDeadline = false;
+
+    std::string token{}; ///< without TLS, the operator's token if the user has given one
 };
 
 /// The outcome of an operation. The outcome is also Unknown if a node has refused the operation but

@@ -35,13 +35,11 @@ class ControlPort::Encoder
 {
 public:
     /// Starts encoding the checkpoint. The result must not outlive the encoder.
-    std::shared_ptr<const EncodedState> encode(UnencodedCheckpoint kept, bool isSmall,
-                                               const std::optional<LegacyNodeFormat>& form)
+    std::shared_ptr<const EncodedState> encode(UnencodedCheckpoint kept, bool isSmall)
     {
         const auto encoded = std::make_shared<EncodedState>();
-        auto work = [encoded, kept = std::move(kept), form] {
-            encoded->bytes =
-                describe::toBytes(form ? kept.encode(form->addedFields) : kept.encode());
+        auto work = [encoded, kept = std::move(kept)] {
+            encoded->bytes = describe::toBytes(kept.encode());
             encoded->isReady = true;
         };
         if (isSmall) {
@@ -71,13 +69,10 @@ class ControlPort::ExplorerConnection final
 {
 public:
     ExplorerConnection(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
-                       ConnectionPtr connection, std::uint32_t wire,
-                       std::optional<LegacyNodeFormat> form)
+                       ConnectionPtr connection)
         : m_watched(&watched)
         , m_encoder(&encoder)
         , m_limits(limits)
-        , m_wire(wire)
-        , m_form(std::move(form))
         , m_connection(std::move(connection))
     {
     }
@@ -169,7 +164,7 @@ private:
             return;
         }
         Terms terms;
-        terms.parameters = m_form ? m_form->parameters : m_watched->parameters();
+        terms.parameters = m_watched->parameters();
         terms.whyNoFaults = whyNoFaults();
         terms.whyNoRequests = whyNoRequests();
         send(terms);
@@ -279,10 +274,8 @@ private:
 
     Result<void> handle(const ChangeRoster& command)
     {
-        if (m_connection->remote().role != Role::Operator) {
-            send(CommandRejected{
-                command.id,
-                "observers cannot change members: this needs an operator's certificate"});
+        if (auto why = whyObserverCannot("change members"); !why.empty()) {
+            send(CommandRejected{command.id, std::move(why)});
         } else if (auto done = m_watched->changeRoster(command.roster); !done) {
             send(CommandRejected{command.id, done.error().message});
         } else {
@@ -291,17 +284,21 @@ private:
         return {};
     }
 
-    [[nodiscard]] std::string whyNoRequests() const
+    /// Returns an empty string if the explorer is an operator.
+    [[nodiscard]] std::string whyObserverCannot(std::string_view action) const
     {
-        return m_connection->remote().role == Role::Operator
+        const auto& remote = m_connection->remote();
+        return remote.role == Role::Operator
             ? std::string()
-            : "observers cannot send requests: this needs an operator's certificate";
+            : fmt::format("observers cannot {}: this needs {}", action, remote.operatorCredential);
     }
+
+    [[nodiscard]] std::string whyNoRequests() const { return whyObserverCannot("send requests"); }
 
     [[nodiscard]] std::string whyNoFaults() const
     {
-        if (m_connection->remote().role != Role::Operator) {
-            return "observers cannot inject faults: this needs an operator's certificate";
+        if (auto why = whyObserverCannot("inject faults"); !why.empty()) {
+            return why;
         }
         return m_watched->allowsFaults()
             ? std::string()
@@ -322,10 +319,7 @@ private:
             if (m_connection->queued() >= m_limits.window) {
                 return true; // wait until the explorer has read some of this
             }
-            InputBatch reported{feed.read(m_next, m_limits.perFrame)};
-            if (m_wire < newestWire) {
-                rewriteForWire(reported.stretch, m_wire);
-            }
+            const InputBatch reported{feed.read(m_next, m_limits.perFrame)};
             m_next += reported.stretch.count;
             news = true;
             send(reported);
@@ -347,7 +341,7 @@ private:
     {
         if (open()) {
             const bool isSmall = m_watched->inputLog().isSmall(kept);
-            m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall, m_form), 0});
+            m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall), 0});
         }
         sendCheckpointParts();
     }
@@ -382,8 +376,6 @@ private:
     ObservedNode* m_watched;
     Encoder* m_encoder;
     ControlLimits m_limits;
-    std::uint32_t m_wire;
-    std::optional<LegacyNodeFormat> m_form;
     const ConnectionPtr m_connection; ///< stays valid after a failed send has closed it
     bool m_isOpen = true; ///< once this is false, the node and the encoder may be gone
     RequestAges m_ages{steadyNow()};
@@ -428,11 +420,11 @@ std::string ControlPort::whyRoleIsRejected(Role role)
         : "the control port is for observers and operators: this certificate is for another role";
 }
 
-ReceiverPtr ControlPort::addConnection(const ConnectionPtr& connection, std::uint32_t wire)
+ReceiverPtr ControlPort::addConnection(const ConnectionPtr& connection)
 {
     check(whyRoleIsRejected(connection->remote().role).empty(), "a visitor who may come in");
-    auto conversation = std::make_shared<ExplorerConnection>(
-        m_watched, *m_encoder, m_limits, connection, wire, legacyFormatFor(wire));
+    auto conversation =
+        std::make_shared<ExplorerConnection>(m_watched, *m_encoder, m_limits, connection);
     m_connections.push_back(conversation);
     return conversation;
 }

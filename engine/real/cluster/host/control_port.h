@@ -3,7 +3,6 @@
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
 #include "engine/real/cluster/host/input_log.h"
-#include "engine/real/cluster/released.h"
 #include "engine/real/cluster/wire/connection.h"
 #include "engine/real/cluster/wire/control.h"
 #include "engine/real/cluster/wire/request_ages.h"
@@ -39,12 +38,6 @@ public:
 
     /// Returns the setup's parameters, encoded with describe::encode().
     [[nodiscard]] virtual Bytes parameters() const = 0;
-
-    /// Returns the format in which explorers of earlier releases see this node, if there is one.
-    [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t /*wire*/) const
-    {
-        return std::nullopt;
-    }
 
     /// Returns the configuration as JSON, without secrets.
     [[nodiscard]] virtual std::string configuration() const = 0;
@@ -104,14 +97,7 @@ public:
 
     /// Adds an accepted connection and returns its receiver. Observers may watch; operators may
     /// also send requests and inject faults; other roles may do nothing.
-    ReceiverPtr addConnection(const ConnectionPtr&, std::uint32_t wire = newestWire);
-
-    /// Returns the legacy format for an explorer with this wire version, or nullopt if the explorer
-    /// sees the node unchanged.
-    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormatFor(std::uint32_t wire) const
-    {
-        return m_watched.legacyFormat(wire);
-    }
+    ReceiverPtr addConnection(const ConnectionPtr&);
 
     /// Returns why this role may not use the control port, or an empty string if it may.
     [[nodiscard]] static std::string whyRoleIsRejected(Role);

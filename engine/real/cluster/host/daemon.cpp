@@ -1,6 +1,7 @@
 #include "engine/real/cluster/host/daemon.h"
 
 #include "engine/core/check.h"
+#include "engine/describe/codec.h"
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
@@ -15,7 +16,6 @@
 #include "engine/real/cluster/host/roster.h"
 #include "engine/real/cluster/host/status_sources.h"
 #include "engine/real/cluster/random_seed.h"
-#include "engine/real/cluster/released.h"
 #include "engine/real/cluster/round_trip.h"
 #include "engine/real/cluster/transport/gatekeepers.h"
 #include "engine/trace/coverage.h"
@@ -110,7 +110,11 @@ public:
                                         m_log);
         m_host->onStep = [this](const node::Node& node) { m_replicas.afterStep(node); };
         makePeerGatekeeper();
-        return listen();
+        auto listening = listen();
+        if (listening && !m_plan.tls) {
+            publishToken();
+        }
+        return listening;
     }
 
     void makePeerGatekeeper()
@@ -123,9 +127,8 @@ public:
         m_peerGatekeeper->checkPeerData = [this](const MemberAddress& peer, const Hello& hello) {
             return m_rejoinCoordinator->checkPeerData(peer.name, hello);
         };
-        // A peer of an earlier release does not report its boot id, so it passes unchecked.
         m_peerGatekeeper->isAtItsAddress = [this](const Hello& hello) {
-            return !hello.origin || m_peers->bootOf(hello.from) == hello.belongs.boot;
+            return m_peers->bootOf(hello.from) == hello.belongs.boot;
         };
         m_peerGatekeeper->onPeerVerified = [this](const MemberAddress&, const Hello& hello) {
             m_rejoinCoordinator->onPeerConnected(hello);
@@ -160,7 +163,6 @@ public:
         plan.hello.software = identity.software;
         plan.hello.cluster = identity.cluster;
         plan.hello.protocol = identity.protocol;
-        plan.hello.shapes = identity.shapes;
         plan.hello.from = m_plan.self;
         plan.hello.incarnation = m_incarnation;
         plan.hello.belongs = m_belongs;
@@ -242,11 +244,9 @@ public:
     [[nodiscard]] std::int64_t wallTime() const override { return wallNow(); }
     [[nodiscard]] Bytes parameters() const override
     {
-        return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
-    }
-    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t wire) const override
-    {
-        return legacyFormatOf(m_plan.protocol->card(), m_plan.setup->parameters, wire);
+        Bytes bytes;
+        describe::encode(m_plan.setup->parameters, bytes);
+        return bytes;
     }
     [[nodiscard]] std::string configuration() const override;
     [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }
@@ -311,7 +311,7 @@ private:
         identity.cluster = m_plan.cluster;
         identity.clusterId = m_plan.clusterId;
         identity.protocol = m_plan.protocol->card().id;
-        identity.shapes = exchangedShapes(m_plan.protocol->card());
+        identity.shapes = watchedShapes(m_plan.protocol->card());
         identity.self = m_plan.self;
         identity.incarnation = m_incarnation;
         identity.members = m_membership.members;
@@ -326,9 +326,8 @@ private:
 
     void acceptConnections()
     {
-        auto identity = ownIdentity();
+        const auto identity = ownIdentity();
         m_peerGatekeeper->open(identity);
-        identity.shapes = announcedShapes(m_plan.protocol->card(), m_plan.setup->parameters);
         m_controlGatekeeper.open(identity);
     }
 
@@ -402,6 +401,7 @@ private:
         Listener::Plan plan;
         plan.address = m_plan.peer;
         plan.tls = m_plan.tls;
+        plan.token = m_plan.token;
         plan.name = "peer port";
         plan.settings = m_plan.transport;
         auto peer = Listener::open(m_executor, plan, *m_peerGatekeeper, m_log);
@@ -423,13 +423,33 @@ private:
         }
         plan.address = *m_plan.control;
         plan.name = "control port";
-        plan.token = m_plan.tls ? std::string() : m_plan.token;
+        plan.roleWithoutToken = m_plan.token.empty() ? std::optional(Role::Observer) : std::nullopt;
         auto control = Listener::open(m_executor, plan, m_controlGatekeeper, m_log);
         if (!control) {
             return control.error();
         }
         m_controlListener = std::move(*control);
         return {};
+    }
+
+    /// Makes the users who may read the data directory operators. A node that cannot write the
+    /// token still serves, because only operators' requests need the token.
+    void publishToken()
+    {
+        auto addresses = m_peerListener->addresses();
+        if (m_controlListener) {
+            addresses.append_range(m_controlListener->addresses());
+        }
+        const auto token = generateToken(filesystem(), m_plan.directory, addresses);
+        if (!token) {
+            m_log(LogLevel::Error, "cannot write the operator's token",
+                  {{"why", token.error().text()}});
+            return;
+        }
+        m_peerListener->acceptToken(*token);
+        if (m_controlListener) {
+            m_controlListener->acceptToken(*token);
+        }
     }
 
     /// Schedules a flush to the explorers. The flush repeats while an explorer is connected.

@@ -33,7 +33,9 @@ struct DaemonPlan
     std::optional<Address> control{}; ///< the listening address for explorers
     std::optional<Address> metrics{}; ///< the listening address for Prometheus
     TlsPtr tls{}; ///< nullptr for plain text, which is allowed on loopback only
-    std::string token{}; ///< without TLS, the token that explorers must send
+    /// Without TLS, an operator's token besides the one that the node generates. If it is set, the
+    /// control port accepts only operators.
+    std::string token{};
     bool allowFaults = false;
     std::string software = "lightcone";
     TransportSettings transport{};

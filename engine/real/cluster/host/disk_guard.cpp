@@ -118,8 +118,8 @@ std::string DiskGuard::checkPeer(const std::string& name, const Hello& hello)
 }
 
 /// Returns why the peer's disk is older than its stored counters, or an empty string if it is not.
-/// This applies to a peer that last connected under a release up to 0.5, for which no ancestry is
-/// stored. The peer's next boot after that connection must have started with at least the counted
+/// This applies if the data directory has a peer's counters but not its ancestry.
+/// The peer's next boot after that connection must have started with at least the counted
 /// records, however often the peer has restarted since.
 std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& hello,
                                           const faults::disk_guard::Ancestry& theirs) const

@@ -16,8 +16,7 @@
 namespace lightcone::real::cluster {
 
 /// Runs a faults::disk_guard::AncestryGuard on a real node: stores the guard's knowledge in files,
-/// and exchanges it in greetings and reports. A peer of a release up to 0.5 sends no ancestry, so
-/// only its counts are checked.
+/// and exchanges it in greetings and reports.
 class DiskGuard
 {
 public:

@@ -34,16 +34,16 @@ std::vector<NodeId> namedNodes(const faults::network::NetworkFault& fault)
 
 Result<faults::network::LinkChange> changeOf(const AdjustLink& adjust)
 {
-    const auto all = adjust.toChangeLink();
-    if (!(all.loss >= 0 && all.loss <= 1) || all.latency < Duration::zero()
-        || all.jitter < Duration::zero() || all.jitter > Duration::max() - all.latency) {
+    const auto loss = adjust.loss.value_or(0);
+    const auto latency = adjust.latency.value_or(Duration());
+    if (!(loss >= 0 && loss <= 1) || latency < Duration::zero() || adjust.jitter < Duration::zero()
+        || adjust.jitter > Duration::max() - latency) {
         return fail(
             "expected a loss from 0 to 1, and a latency and a jitter that are not negative");
     }
     faults::network::LinkChange change{{}, adjust.loss};
     if (adjust.latency) {
-        change.latency =
-            faults::network::LatencyModel::uniform(all.latency, all.latency + all.jitter);
+        change.latency = faults::network::LatencyModel::uniform(latency, latency + adjust.jitter);
     }
     return change;
 }

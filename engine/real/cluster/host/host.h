@@ -63,8 +63,9 @@ public:
 
     virtual void onAnswer(RequestId, node::Answer, const node::PayloadPtr& body) = 0;
 
-    /// Returns true if the requester may send the requests that the card reserves for operators.
-    [[nodiscard]] virtual bool isOperator() const { return false; }
+    /// Returns what the requester lacks to send the requests that the card reserves for operators,
+    /// as a phrase for refusals. Returns an empty string for an operator.
+    [[nodiscard]] virtual std::string_view missingCredential() const { return "an operator"; }
 };
 
 /// Encodes a response into `out`, which must be empty. A response that is too large for a frame is
@@ -282,7 +283,7 @@ private:
     void decline(IncomingRequest, node::Answer, const std::string& why = {});
     void recordDeclined(IncomingRequest, node::Answer, std::string why = {});
     [[nodiscard]] TimedRequest inputOf(IncomingRequest) const;
-    [[nodiscard]] std::string whyNotForClients(const node::Payload& request) const;
+    [[nodiscard]] bool needsOperator(const node::Payload& request) const;
     [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
     void readClockRegularly();
     void scheduleWake();

@@ -37,17 +37,6 @@ Result<std::vector<Entry>> entriesOf(const EncodedEntries& interval)
     return entries;
 }
 
-void rewriteForWire(EncodedEntries& interval, std::uint32_t wire)
-{
-    auto entries = entriesOf(interval).value();
-    interval.entries.clear();
-    ByteWriter writer(interval.entries);
-    for (auto& entry : entries) {
-        entry.what = forWire(std::move(entry.what), wire);
-        describe::encode(entry, writer);
-    }
-}
-
 InputLog::InputLog(std::uint64_t incarnation, TakeSnapshot stand, InputLogLimits limits,
                    StateBytes stateBytes)
     : m_incarnation(incarnation)
@@ -109,17 +98,11 @@ std::uint64_t InputLog::oldest() const
     return m_blocks.empty() ? m_last + 1 : m_blocks.front().first;
 }
 
-Checkpoint UnencodedCheckpoint::encode(std::span<const std::string> withoutFields) const
+Checkpoint UnencodedCheckpoint::encode() const
 {
     Checkpoint checkpoint{incarnation, entry, time};
     if (snapshot.node) {
         snapshot.node->encode(checkpoint.state);
-        Bytes tail;
-        for (const auto& name : withoutFields) {
-            describe::encode(snapshot.node->field(name), tail);
-        }
-        check(checkpoint.state.ends_with(tail), "the last fields of the state");
-        checkpoint.state.resize(checkpoint.state.size() - tail.size());
     }
     if (snapshot.disk) {
         snapshot.disk->encode(checkpoint.disk);

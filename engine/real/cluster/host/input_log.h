@@ -46,9 +46,7 @@ struct UnencodedCheckpoint
     HybridTime time{};
     NodeSnapshot snapshot;
 
-    /// Encodes the checkpoint, omitting the state fields in `withoutFields`. Those must be the last
-    /// fields of the state, in order.
-    [[nodiscard]] Checkpoint encode(std::span<const std::string> withoutFields = {}) const;
+    [[nodiscard]] Checkpoint encode() const;
 };
 
 /// How much history a node keeps for explorers that connect later or reconnect.
@@ -78,9 +76,6 @@ BOOST_DESCRIBE_STRUCT(EncodedEntries, (), (first, count, entries))
 /// Decodes the entries, whose numbers are consecutive. The error describes what is wrong with the
 /// encoding.
 Result<std::vector<Entry>> entriesOf(const EncodedEntries&);
-
-/// Rewrites this build's entries for an explorer with an earlier wire version.
-void rewriteForWire(EncodedEntries&, std::uint32_t wire);
 
 /// The input log of one incarnation of a node. The host appends entries, and any number of
 /// subscribers read at their own positions. The log's size is limited, and the oldest entries are

@@ -46,7 +46,7 @@ PeerGossip::PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored,
     }
 }
 
-/// If there are no digests, Digests with the method 0 fill their position. All releases ignore that
+/// If there are no digests, Digests with the method 0 fill their position. Receivers ignore that
 /// method.
 Bytes PeerGossip::appendTo(Bytes digests) const
 {
@@ -57,9 +57,6 @@ Bytes PeerGossip::appendTo(Bytes digests) const
 std::vector<NodeId> PeerGossip::onPeerConnected(const Hello& hello)
 {
     m_peers.erase(hello.from);
-    if (!hello.origin) {
-        setListener(hello.from, false); // the peer's release sends no DataReport
-    }
     if (hello.belongs.folder.empty()) {
         return {};
     }
@@ -71,19 +68,18 @@ Result<std::vector<NodeId>> PeerGossip::handleUpdate(NodeId peer, BytesView byte
 {
     ByteReader reader(bytes);
     static_cast<void>(describe::decode<Digests>(reader));
+    auto heard = describe::decode<News>(reader);
     auto& news = m_peers[peer].update;
     news.reset();
-    if (reader.ok() && !reader.atEnd()) {
-        auto heard = describe::decode<News>(reader);
-        if (!reader.ok()) {
-            return fail("expected news after the digests, found bytes that are invalid from "
-                        "position "
-                        + std::to_string(reader.position()));
-        }
-        news = std::move(heard);
+    if (!reader.ok()) {
+        return fail("expected digests and news, found bytes that are invalid from position "
+                    + std::to_string(reader.position()));
     }
-    setListener(peer, news.has_value());
-    return news ? mergeReplacements(news->disks.replaced) : std::vector<NodeId>();
+    news = std::move(heard);
+    if (m_own.disks.listeners.insert(peer).second) {
+        m_own.isStored = false;
+    }
+    return mergeReplacements(news->disks.replaced);
 }
 
 BytesView PeerGossip::remainderOf(BytesView bytes)
@@ -109,14 +105,6 @@ std::vector<NodeId> PeerGossip::mergeReplacements(const std::map<NodeId, std::in
     return members;
 }
 
-void PeerGossip::setListener(NodeId peer, bool listens)
-{
-    auto& listeners = m_own.disks.listeners;
-    if (listens ? listeners.insert(peer).second : listeners.erase(peer) != 0) {
-        m_own.isStored = false;
-    }
-}
-
 bool PeerGossip::knowsThisDisk(const News& news) const
 {
     return replacedIn(news.disks, m_self) >= m_replaced;
@@ -124,13 +112,12 @@ bool PeerGossip::knowsThisDisk(const News& news) const
 
 bool PeerGossip::isUninformed(NodeId peer) const
 {
-    if (const auto found = m_peers.find(peer); found != m_peers.end()) {
-        const auto& news = found->second.update;
-        return !news || !news->isStored || !knowsThisDisk(*news);
+    const auto found = m_peers.find(peer);
+    if (found == m_peers.end()) {
+        return false;
     }
-    return std::ranges::none_of(m_peers, [&](const auto& each) {
-        return each.second.update && each.second.update->disks.listeners.contains(peer);
-    });
+    const auto& news = found->second.update;
+    return !news || !news->isStored || !knowsThisDisk(*news);
 }
 
 std::map<NodeId, Host::Distrust> PeerGossip::distrusted() const

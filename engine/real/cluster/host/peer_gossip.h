@@ -15,7 +15,7 @@
 namespace lightcone::real::cluster {
 
 /// A node's report of replaced disks and fixed parameters. On the wire it follows the Digests.
-/// Releases up to 0.4 neither send nor read it. A newer build may append members.
+/// A newer build may append members.
 struct News
 {
     FolderNews disks{};
@@ -41,8 +41,8 @@ public:
     /// Returns the members whose disk replacement this node did not know of.
     std::vector<NodeId> onPeerConnected(const Hello&);
 
-    /// Takes the result of a peer's appendTo(), or the bare Digests of an earlier release. Returns
-    /// the members whose disk replacement this node did not know of.
+    /// Takes the result of a peer's appendTo(). Returns the members
+    /// whose disk replacement this node did not know of.
     Result<std::vector<NodeId>> handleUpdate(NodeId peer, BytesView);
 
     /// Returns the bytes that follow the result of a peer's appendTo(). Returns no bytes if that
@@ -74,7 +74,6 @@ private:
     };
 
     std::vector<NodeId> mergeReplacements(const std::map<NodeId, std::int64_t>& replaced);
-    void setListener(NodeId peer, bool listens);
     [[nodiscard]] bool knowsThisDisk(const News&) const;
 
     NodeId m_self;

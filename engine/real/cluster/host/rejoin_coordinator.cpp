@@ -49,7 +49,7 @@ RejoinCoordinator::open(Filesystem& files, const Storage& storage, const node::S
     const bool mayBeAdded =
         supportsMembershipChanges(storage.protocol().card()) && setup.member(self)->spare;
     // Two kinds of empty directory have no stored footing at their first boot: that of a new spare,
-    // and a replacement that release 0.2 prepared.
+    // and a replacement whose directory has only an identity.
     if (!*stored && (isReplaced || mayBeAdded) && storage.incarnation() == 1
         && !coordinator->storeFooting(node::Footing::Blank)) {
         return fail(coordinator->m_storeError);
@@ -121,7 +121,7 @@ std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name
     if (auto why = m_guard->checkPeer(name, hello); !why.empty()) {
         return Rejected{Rejection::Data, std::move(why)};
     }
-    const auto theirs = hello.origin.value_or(Origin{});
+    const auto& theirs = hello.origin;
     if (theirs.blank || origin().blank || theirs.lineage == m_footing.lineage) {
         return std::nullopt;
     }
@@ -132,7 +132,7 @@ std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name
     }
     return Rejected{Rejection::Data,
                     fmt::format("{} has data from before the cluster was started again from one "
-                                "survivor, or runs an earlier release, so {}",
+                                "survivor, so {}",
                                 name, twoHistories)};
 }
 
@@ -147,10 +147,6 @@ void RejoinCoordinator::onPeerConnected(const Hello& hello)
     }
     m_guard->onPeerConnected(nameOf(hello.from), hello);
     applyReplacements(m_gossip.onPeerConnected(hello));
-    if (!hello.origin && m_footing.lineage == 0) {
-        m_peers.byNode[hello.from].known = false;
-        advance();
-    }
 }
 
 void RejoinCoordinator::setPeerDurable(NodeId peer, std::uint64_t durable)
@@ -443,7 +439,6 @@ std::string RejoinCoordinator::whyWaiting() const
         const bool isSelf = peer == m_host->self();
         const auto* state = isSelf ? "its data is lost"
             : position == nullptr  ? "not heard"
-            : !position->known     ? "runs an earlier release"
             : !position->hasData() ? "has lost its data too"
             : !position->isWhole() ? "has an older copy"
                                    : "runs";

@@ -52,8 +52,8 @@ public:
     /// Call this when a peer has connected. The peer's earlier digests may describe different data.
     void onPeerConnected(NodeId peer, const node::Node&);
 
-    /// Compares a peer's encoded Digests with this node's. A peer of an earlier release sends empty
-    /// bytes. Fails if the bytes are not valid Digests.
+    /// Compares a peer's encoded Digests with this node's. Ignores empty bytes, and fails if the
+    /// bytes are not valid Digests.
     Result<void> compareDigests(const node::Member& peer, BytesView digests);
 
     /// Describes how this node's store differs from the store of a majority of the voters. Returns

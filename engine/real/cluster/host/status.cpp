@@ -160,7 +160,7 @@ boost::json::object statusJson(const NodeStatus& status)
 
 NodeStatus statusFrom(const boost::json::object& json)
 {
-    NodeStatus status{.hasConditions = json.contains("conditions")};
+    NodeStatus status;
     boost::mp11::mp_for_each<StatusMembers>([&](auto member) {
         if (const auto* value = json.if_contains(member.name)) {
             readField(*value, status.*member.pointer);
@@ -202,9 +202,7 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
     add("data_bytes", status.dataBytes, "The size of the data directory.");
     add("disk_free_bytes", status.freeBytes, "Free space on the data directory's file system.");
     add("disk_full", status.diskFull ? 1 : 0, "Whether a full disk blocks writes on this node.");
-    const auto pauses =
-        std::ranges::count(status.conditions, pausedCondition, &trace::Symptom::name);
-    add("alarms", std::ssize(status.alarms) - pauses, "Problems that need an operator.");
+    add("alarms", std::ssize(status.alarms), "Problems that need an operator.");
     add("certificate_expiry_timestamp_seconds", status.certificateExpires,
         "When the node's certificate or one of its issuers expires.");
     return out + conditionMetrics(status);

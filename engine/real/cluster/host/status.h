@@ -17,7 +17,7 @@ constexpr std::int64_t stallSeconds = 5;
 
 constexpr const char* pausedCondition = "paused";
 
-/// The values of NodeStatus::comparison. Releases up to 0.3 leave that field empty.
+/// The values of NodeStatus::comparison.
 constexpr const char* comparesByHash = "hash";
 constexpr const char* cannotCompare = "impossible";
 constexpr const char* nothingToCompare = "noReplica";
@@ -55,7 +55,6 @@ struct NodeStatus
     std::int64_t certificateExpires = -1; ///< seconds since the Unix epoch
     std::vector<std::string> alarms{}; ///< one sentence each
     std::vector<trace::Symptom> conditions{}; ///< the alarms with their names, and the warnings
-    bool hasConditions = true; ///< false if the node's release reports no conditions; not in JSON
     std::int64_t upSeconds = -1;
     // Counted since the node started:
     std::int64_t leaderChanges = -1;
@@ -92,8 +91,7 @@ BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                        comparison, equalTo, equalAt, stateBytes, faults, cutFrom, cutTo, inputs,
                        copiedBytes, shed, pendingRequests))
 
-/// Adds a condition to the status. An alarm's text is also added to NodeStatus::alarms, where
-/// earlier releases look for it.
+/// Adds a condition to the status. An alarm's text is also added to NodeStatus::alarms.
 void addCondition(NodeStatus&, trace::Symptom);
 
 boost::json::object statusJson(const NodeStatus&);

@@ -74,9 +74,6 @@ void addHostStatus(const Host& host, NodeStatus& status)
         addCondition(status,
                      {pausedCondition, "", "", "an operator has paused the node",
                       trace::Symptom::Level::Warning});
-        // Also list the pause as an alarm. Releases up to 0.4 read only `alarms`, and would show a
-        // paused leader as healthy.
-        status.alarms.push_back(status.conditions.back().text);
     }
     if (host.isOverloaded()) {
         addCondition(

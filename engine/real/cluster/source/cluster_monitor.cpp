@@ -26,6 +26,7 @@ std::string askAsClient(const AdminClient& admin, const std::string& words)
     ClientPlan plan;
     plan.addresses = admin.peerAddresses();
     plan.tls = admin.plan().tls;
+    plan.token = admin.plan().hello.token;
     plan.cluster = admin.fullestResponse().welcome.cluster;
     plan.clusterId = admin.fullestResponse().welcome.belongs.clusterId;
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };

@@ -7,7 +7,6 @@
 #include "engine/real/cluster/admin/cluster_folders.h"
 #include "engine/real/cluster/admin/control_client.h"
 #include "engine/real/cluster/clocks.h"
-#include "engine/real/cluster/released.h"
 #include "engine/real/cluster/source/live_plan.h"
 #include "engine/real/cluster/source/live_source.h"
 #include "engine/scenario/parser/suggestion.h"
@@ -149,11 +148,21 @@ Result<void> awaitStatus(const ClusterMonitor& monitor, Duration timeout, const 
     return fail("cancelled");
 }
 
-Error notRepeatable(const std::string& protocolId, const std::string& software)
+/// Builds the plan from what a node reports about itself.
+Result<scenario::parser::PlanPtr> planOfNode(const ProbeResult& probed)
 {
-    return Error{.message = "the nodes run an incompatible build of " + protocolId + " (" + software
-                     + "), which this build cannot replay",
-                 .code = Error::Code::IncompatibleBuild};
+    const auto& welcome = probed.welcome;
+    const auto* protocol = node::findProtocol(welcome.protocol);
+    if (protocol == nullptr) {
+        return fail("the nodes run '" + welcome.protocol + "', which this build does not know");
+    }
+    if (welcome.shapes != watchedShapes(protocol->card())) {
+        return Error{.message = "the nodes run an incompatible build of " + welcome.protocol + " ("
+                         + welcome.software + "), which this build cannot replay",
+                     .code = Error::Code::IncompatibleBuild};
+    }
+    const auto parameters = decodeTermsParameters(*protocol, probed.terms.parameters);
+    return parameters ? livePlan(*protocol, *parameters) : parameters.error();
 }
 
 /// Returns a scenario with only the `cluster` line for these parameters. Default values are
@@ -170,22 +179,10 @@ scenario::parser::Scenario scenarioOf(const node::Card& card, const describe::Va
 
 } // namespace
 
-Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
-                          const std::string& software, BytesView encodedParameters)
+Result<scenario::parser::PlanPtr> livePlan(const node::Protocol& protocol,
+                                           const describe::Value& parameters)
 {
-    const auto* protocol = node::findProtocol(protocolId);
-    if (protocol == nullptr) {
-        return fail("the nodes run '" + protocolId + "', which this build does not know");
-    }
-    const auto& card = protocol->card();
-    if (!hasCompatibleTypes(card, shapes)) {
-        return notRepeatable(card.id, software);
-    }
-    const auto repetition = replayParametersOf(*protocol, shapes, encodedParameters);
-    if (!repetition) {
-        return repetition.error();
-    }
-    const auto plan = preparePlan(scenarioOf(card, repetition->parameters));
+    const auto plan = preparePlan(scenarioOf(protocol.card(), parameters));
     if (!plan) {
         return plan.error();
     }
@@ -193,7 +190,7 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
     live->about.origin = trace::realNodesOrigin;
     live->about.scenario.clear();
     live->about.clients.clear();
-    return LivePlan{std::move(live), repetition->exact};
+    return scenario::parser::PlanPtr(std::move(live));
 }
 
 Result<ConnectPlan> readConnectPlan(const std::string& path)
@@ -236,15 +233,11 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
     if (!found) {
         return found.error();
     }
-    auto made = livePlan(found->welcome.protocol, found->welcome.shapes, found->welcome.software,
-                         found->terms.parameters);
+    auto made = planOfNode(*found);
     if (!made) {
         return made.error();
     }
-    if (!made->exact) {
-        return notRepeatable(found->welcome.protocol, found->welcome.software);
-    }
-    cluster.plan = std::move(made->plan);
+    cluster.plan = std::move(*made);
     cluster.name = found->welcome.cluster;
     cluster.members = found->welcome.members;
     for (const auto& member : cluster.plan->setup->members) {

@@ -8,32 +8,30 @@
 /// This file extends a live run with the members that an operator adds.
 namespace lightcone::real::cluster {
 
-/// Returns true if the run has, or can be extended to have, the members of a node with these
-/// parameters. Nodes learn of a new member at different times, and the first node that reports the
-/// member extends the run.
-bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome& welcome)
+/// Returns true if a node with these parameters fits the run. The parameters may differ only in the
+/// number of spares: nodes learn of a new member at different times, and the first node that
+/// reports the member extends the run.
+bool LiveSource::acceptsParameters(const describe::Value& parameters, const Welcome& welcome)
 {
     const auto known = m_cluster.plan->setup;
-    const auto* spares = parameters.find("spares");
-    if (spares == nullptr || *spares == *known->parameters.find("spares")) {
+    if (parameters == known->parameters) {
         return true;
     }
-    // Take only `spares` from the node. The node may run another release, and the run keeps its
-    // other parameters.
-    const auto& card = m_plan->protocol->card();
-    const auto grown =
-        describe::parseFields(known->parameters, "spares=" + describe::toText(*spares));
-    if (!supportsMembershipChanges(card) || !grown) {
+    const auto* spares = parameters.find("spares");
+    if (spares == nullptr || !supportsMembershipChanges(m_plan->protocol->card())) {
         return false;
     }
-    Bytes encoded;
-    describe::encode(*grown, encoded);
-    const auto theirs = livePlan(card.id, watchedShapes(card), welcome.software, encoded);
+    const auto grown =
+        describe::parseFields(known->parameters, "spares=" + describe::toText(*spares));
+    if (!grown || *grown != parameters) {
+        return false;
+    }
+    const auto theirs = livePlan(*m_plan->protocol, parameters);
     if (!theirs) {
         return false;
     }
     auto members = m_cluster.members;
-    for (const auto& member : theirs->plan->setup->members) {
+    for (const auto& member : (*theirs)->setup->members) {
         if (known->member(member.id) != nullptr) {
             continue;
         }
@@ -45,7 +43,7 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome
     }
     if (members.size() > m_cluster.members.size()) {
         m_cluster.members = std::move(members);
-        m_cluster.plan = theirs->plan;
+        m_cluster.plan = *theirs;
     }
     return true;
 }

@@ -1,22 +1,12 @@
 #pragma once
 
-#include "engine/core/bytes.h"
+#include "engine/node/protocol.h"
 #include "engine/scenario/parser/plan.h"
-
-#include <cstdint>
-#include <string>
 
 namespace lightcone::real::cluster {
 
-struct LivePlan
-{
-    scenario::parser::PlanPtr plan;
-    bool exact = true; ///< see ReplayParameters::exact
-};
-
-/// Builds the plan for replaying real nodes from what the nodes report about themselves. `shapes`
-/// is announcedShapes() of the nodes' build.
-Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
-                          const std::string& software, BytesView encodedParameters);
+/// Builds the plan for replaying real nodes that have these parameters.
+Result<scenario::parser::PlanPtr> livePlan(const node::Protocol&,
+                                           const describe::Value& parameters);
 
 } // namespace lightcone::real::cluster

@@ -138,9 +138,7 @@ void LiveSource::handleMonitorReport()
     const auto faults = faultsIn(health);
     const auto answering =
         std::ranges::count(health.members, std::string(), &MemberHealth::whyDown);
-    const auto listing = std::ranges::count_if(
-        health.members, [](const MemberHealth& each) { return each.status.stateBytes >= 0; });
-    learnRules(faults, answering > 0 && listing == answering);
+    learnRules(faults, answering > 0);
     std::vector<session::InjectedFault> injected;
     for (const auto& fault : faults) {
         injected.push_back({fault.line, fault.by, fault.ending});
@@ -149,11 +147,8 @@ void LiveSource::handleMonitorReport()
     if (answering > 0) {
         report(std::move(injected));
     }
-    // The size limit for older releases applies only when subscribing, so it does not end a replay
-    // that is already running.
-    if (const auto now = chooseFollowMode(health, m_cluster.connectPlan.maxStateBytes, false);
-        m_following.kind != session::FollowStatus::Kind::PollsOnly
-        && now.maxBytes != maxLegacyDirectoryBytes) {
+    if (m_following.kind != session::FollowStatus::Kind::PollsOnly) {
+        const auto now = chooseFollowMode(health, m_cluster.connectPlan.maxStateBytes, false);
         m_following.bytes = now.bytes;
         m_pollingFallback =
             now.kind == session::FollowStatus::Kind::PollsOnly ? now : m_pollingFallback;

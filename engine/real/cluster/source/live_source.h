@@ -146,7 +146,7 @@ private:
     [[nodiscard]] std::string controlAddressOf(const MemberAddress&) const;
 
     // live_members.cpp
-    bool acceptsMembers(const describe::Value& parameters, const Welcome&);
+    bool acceptsParameters(const describe::Value& parameters, const Welcome&);
     bool addMembers();
 
     // live_commands.cpp

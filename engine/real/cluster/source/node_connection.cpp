@@ -2,7 +2,6 @@
 
 #include "engine/describe/described.h"
 #include "engine/real/cluster/clocks.h"
-#include "engine/real/cluster/released.h"
 #include "engine/trace/silence.h"
 
 #include <utility>
@@ -119,7 +118,7 @@ Result<ExplorerMessage> LiveSource::NodeConnection::onOpened(const Welcome& welc
                     + " at that address, found node " + std::to_string(welcome.node.value) + " of "
                     + welcome.protocol);
     }
-    if (!hasCompatibleTypes(card, welcome.shapes)) {
+    if (welcome.shapes != watchedShapes(card)) {
         return fallBackToPolling("it runs an incompatible build of " + card.id + " ("
                                  + welcome.software + "), whose steps this build cannot repeat");
     }
@@ -160,23 +159,11 @@ Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
 
 Result<void> LiveSource::NodeConnection::onTerms(const Terms& terms)
 {
-    const auto& protocol = *m_source->m_plan->protocol;
-    const auto theirs = replayParametersOf(protocol, m_welcome.shapes, terms.parameters);
-    if (theirs && !theirs->exact) {
-        return fallBackToPolling(
-            "it runs release 0.2, whose steps this build cannot repeat with these parameters");
-    }
-    const auto settings = theirs
-        ? settingsOfRelease(protocol.card(), m_source->m_plan->setup->parameters,
-                            theirs->parameters)
-        : std::nullopt;
-    if (!settings || !m_source->acceptsMembers(theirs->parameters, m_welcome)) {
+    const auto theirs = decodeTermsParameters(*m_source->m_plan->protocol, terms.parameters);
+    if (!theirs || !m_source->acceptsParameters(*theirs, m_welcome)) {
         return fallBackToPolling(
             "its parameters differ from those of this run; if they were changed or it was "
             "upgraded, connect again");
-    }
-    if (std::exchange(m_settings, *settings) != *settings) {
-        m_source->m_merge.addHint(id(), {mirror::NodeHint::Kind::Settings, *settings}, realTime());
     }
     m_status.whyNoFaults = terms.whyNoFaults;
     m_status.whyNoRequests = terms.whyNoRequests;
@@ -184,12 +171,8 @@ Result<void> LiveSource::NodeConnection::onTerms(const Terms& terms)
     return {};
 }
 
-bool LiveSource::NodeConnection::inject(InjectFault command)
+bool LiveSource::NodeConnection::inject(const InjectFault& command)
 {
-    if (const auto* adjust = std::get_if<AdjustLink>(&command.fault);
-        adjust != nullptr && m_welcome.version < adjustingWire) {
-        command.fault = adjust->toChangeLink();
-    }
     return m_controlClient && m_controlClient->send(command);
 }
 
@@ -197,9 +180,6 @@ bool LiveSource::NodeConnection::submit(Submit command, Duration timeLeft, Durat
 {
     if (!m_controlClient) {
         return false;
-    }
-    if (m_welcome.version < admissionWire) {
-        return m_controlClient->send(command);
     }
     const auto now = realTime();
     const bool isSent =

@@ -20,12 +20,8 @@ public:
     void onClosed(const std::string& why) override;
     void onFailed(const std::string& why, bool absent, bool rejected) override;
 
-    /// Sends a fault in the form that the node's wire version supports. Returns false if the node
-    /// is not connected.
-    bool inject(InjectFault);
-
-    /// Sends a request, with its times if the node's wire version has them. Returns false if the
-    /// node is not connected.
+    // These send a fault or a request, and return false if the node is not connected.
+    bool inject(const InjectFault&);
     bool submit(Submit, Duration timeLeft, Duration age);
 
     /// Marks the node as silent if nothing has arrived for a while, and reconnects if the node's
@@ -59,7 +55,6 @@ private:
     /// True if the port is forwarded, so a closed port does not prove that the process has ended.
     bool m_isForwarded = false;
     bool m_usesPolling = false;
-    std::string m_settings; ///< see mirror::NodeHint::Kind::Settings
     /// The time of each poll, and the number of inputs that the node reported.
     std::deque<std::pair<Duration, std::int64_t>> m_counted;
     session::LiveNode m_status;

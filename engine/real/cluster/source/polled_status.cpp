@@ -133,12 +133,6 @@ session::FollowStatus chooseFollowMode(const ClusterHealth& health, std::uint64_
     bool isLarge = false;
     for (const auto& member : health.members) {
         const auto& status = member.status;
-        if (status.stateBytes < 0 && count(status.dataBytes) > maxLegacyDirectoryBytes) {
-            return {session::FollowStatus::Kind::PollsOnly,
-                    {},
-                    count(status.dataBytes),
-                    maxLegacyDirectoryBytes};
-        }
         if (count(status.copiedBytes) > maxCopied) {
             return {
                 session::FollowStatus::Kind::PollsOnly, {}, count(status.copiedBytes), maxCopied};

@@ -17,11 +17,6 @@ std::vector<session::PollSample> pollsOf(const ClusterHealth&, const trace::RunI
 
 std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 
-/// The max directory size at which nodes of releases up to 0.4 are replayed. Those nodes stall
-/// while they encode their state, and report only the size of their data directory, in which the
-/// log alone takes up to 50 MB without any data.
-constexpr std::uint64_t maxLegacyDirectoryBytes = 64'000'000;
-
 /// Decides how to start watching nodes with this health: by replaying their steps or only by
 /// polling. `fromOldest` is true if the nodes' earlier inputs are wanted too.
 session::FollowStatus chooseFollowMode(const ClusterHealth&, std::uint64_t maxBytes,

@@ -107,7 +107,7 @@ public:
         const auto connection = m_connection.lock();
         const auto boot = hello.belongs.boot;
         const auto own = m_hello.belongs.boot;
-        if (!connection || !m_met || own == 0 || boot == 0 || boot == own) {
+        if (!connection || !m_met || boot == own) {
             return std::nullopt;
         }
         if (std::exchange(m_rival, boot) != boot) {
@@ -182,7 +182,6 @@ public:
         : m_host(std::move(host))
         , m_members(std::move(all))
         , m_log(std::move(log))
-        , m_isOperator(connection->remote().role == Role::Operator)
         , m_connection(std::move(connection))
     {
     }
@@ -222,7 +221,11 @@ public:
         }
     }
 
-    [[nodiscard]] bool isOperator() const override { return m_isOperator; }
+    [[nodiscard]] std::string_view missingCredential() const override
+    {
+        const auto& remote = m_connection->remote();
+        return remote.role == Role::Operator ? std::string_view() : remote.operatorCredential;
+    }
 
     void onClosed(const std::string& why) override
     {
@@ -250,7 +253,6 @@ private:
     std::weak_ptr<Host> m_host;
     std::shared_ptr<const std::vector<MemberAddress>> m_members;
     Log m_log;
-    bool m_isOperator; ///< without TLS, every user of the machine is an operator
     const ConnectionPtr m_connection;
     RequestAges m_ages{steadyNow()};
     SendQueueDelay m_sendDelay;
@@ -305,8 +307,7 @@ std::optional<Rejected> NodeIdentity::mismatch(const Hello& hello) const
         return Rejected{Rejection::Protocol,
                         "this cluster runs " + protocol + ", not '" + hello.protocol + "'"};
     }
-    const bool sameMessages = exchanged != 0 && hello.belongs.exchanged == exchanged;
-    if ((peer || hello.shapes != 0) && hello.shapes != shapes && !sameMessages) {
+    if ((peer || hello.belongs.exchanged != 0) && hello.belongs.exchanged != exchanged) {
         return Rejected{Rejection::Build,
                         "its build (" + hello.software + ") describes " + protocol
                             + " differently from this node's (" + software
@@ -370,10 +371,8 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
                                 + visitor.name + "' is for " + describe::nameOf(visitor.role)};
         }
         m_connections.push_back(connection);
-        if (hello.newest >= reportingWire) {
-            std::erase_if(m_clients, [](const auto& each) { return each.expired(); });
-            m_clients.push_back(connection);
-        }
+        std::erase_if(m_clients, [](const auto& each) { return each.expired(); });
+        m_clients.push_back(connection);
         auto members = std::make_shared<const std::vector<MemberAddress>>(m_identity->members);
         return Admission{
             m_identity->welcome(),
@@ -465,16 +464,11 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
           {{"name", visitor.name},
            {"role", describe::nameOf(visitor.role)},
            {"from", visitor.address}});
-    const auto wire = std::min(hello.newest, newestWire);
-    auto receiver = m_port->addConnection(connection, wire);
-    auto welcome = m_identity->welcome();
-    if (const auto released = m_port->legacyFormatFor(wire)) {
-        welcome.shapes = released->shapes;
-    }
+    auto receiver = m_port->addConnection(connection);
     if (onExplorer) {
         onExplorer();
     }
-    return Admission{std::move(welcome), std::move(receiver)};
+    return Admission{m_identity->welcome(), std::move(receiver)};
 }
 
 } // namespace lightcone::real::cluster

@@ -23,8 +23,8 @@ struct NodeIdentity
     std::string cluster{};
     std::string clusterId{}; ///< empty if the cluster has no id
     std::string protocol{};
-    std::uint64_t shapes = 0;
-    std::uint64_t exchanged = 0; ///< messageShapes(); if 0, only `shapes` is compared
+    std::uint64_t shapes = 0; ///< watchedShapes()
+    std::uint64_t exchanged = 0; ///< messageShapes()
     NodeId self{};
     std::uint64_t incarnation = 0;
     std::vector<MemberAddress> members{};
@@ -106,7 +106,7 @@ private:
     OnPeer m_onPeer;
     std::optional<NodeIdentity> m_identity;
     std::vector<std::weak_ptr<Connection>> m_connections;
-    std::vector<std::weak_ptr<Connection>> m_clients; ///< clients with wire version 2 or later
+    std::vector<std::weak_ptr<Connection>> m_clients;
     std::map<NodeId, std::weak_ptr<PeerReceiver>> m_peers; ///< the newest connection of each peer
 };
 

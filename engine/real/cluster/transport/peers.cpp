@@ -25,8 +25,6 @@ struct PeerConnections::OutboundConnection
     std::unique_ptr<Dial> dialing;
     ConnectionPtr connection;
     std::string lastWhy; ///< the reason for the last failure, kept so that it is logged only once
-    bool takesReports = false; ///< true if the connection's wire version is 2 or later
-    std::uint32_t wire = oldestWire;
     PeerReport reported; ///< the last report sent on this connection
     Instant confirmed{}; ///< when confirmWrites() last reported to this peer
     bool awaitsDataReport = false;
@@ -35,8 +33,7 @@ struct PeerConnections::OutboundConnection
 
     void report(const PeerReport& now, BytesView dataReport = {})
     {
-        if (connection && takesReports
-            && connection->send(FrameKind::Report, describe::toBytes(now), dataReport)) {
+        if (connection && connection->send(FrameKind::Report, describe::toBytes(now), dataReport)) {
             reported = now;
             awaitsDataReport = awaitsDataReport && dataReport.empty();
         }
@@ -137,7 +134,7 @@ void PeerConnections::reportToAll()
 void PeerConnections::announce()
 {
     for (auto& [id, outbound] : m_outbound) {
-        outbound->awaitsDataReport = outbound->takesReports;
+        outbound->awaitsDataReport = true;
     }
     reportToAll();
 }
@@ -165,7 +162,7 @@ void PeerConnections::setRoster(const Roster& roster)
 
 void PeerConnections::sendRoster(OutboundConnection& outbound) const
 {
-    if (outbound.connection && outbound.takesReports && m_roster != Roster{}) {
+    if (outbound.connection && m_roster != Roster{}) {
         outbound.connection->send(FrameKind::Roster, describe::toBytes(m_roster));
     }
 }
@@ -218,7 +215,7 @@ bool PeerConnections::send(NodeId to, const MessageHeader& header, const node::P
     }
     // Header and message are encoded separately and sent as one frame.
     m_header.clear();
-    const auto kind = append(header, m_header, found->second->wire);
+    const auto kind = append(header, m_header);
     if (frameHeadBytes + m_header.size() + m_body.size() > m_plan.transport.link.maxFrameBytes) {
         logTooLarge(found->second->peer.name, *message);
         return false;
@@ -305,9 +302,7 @@ void PeerConnections::opened(OutboundConnection& outbound, const ConnectionPtr& 
                              const Welcome& welcome)
 {
     outbound.connection = connection;
-    outbound.wire = welcome.version;
-    outbound.takesReports = welcome.version >= reportingWire;
-    outbound.awaitsDataReport = outbound.takesReports;
+    outbound.awaitsDataReport = true;
     outbound.boot = welcome.belongs.boot;
     outbound.report(m_plan.report(), m_plan.dataReport() + m_plan.knownDisks());
     sendRoster(outbound);

@@ -323,14 +323,14 @@ void SocketConnection::onHello(const Hello& hello)
         return;
     }
     m_purpose = hello.purpose;
-    auto answer = owner->onHello(hello, shared_from_this());
+    auto answer = owner->onHello(hello, m_remote, shared_from_this());
     auto* admission = std::get_if<Gatekeeper::Admission>(&answer);
     m_receiver = admission != nullptr ? std::move(admission->receiver) : nullptr;
     if (m_link->phase() != LinkStateMachine::Phase::HelloReceived) {
         return; // The owner has closed the connection during the call.
     }
     if (admission != nullptr) {
-        m_link->welcome(now, std::move(admission->welcome));
+        m_link->welcome(now, admission->welcome);
     } else {
         m_link->reject(now, std::get<Rejected>(answer));
     }
@@ -364,8 +364,9 @@ void SocketConnection::onEnded(const LinkEnded& ended)
     if (receiver) {
         receiver->onClosed(ended.why);
     } else if (const auto owner = m_owner.lock()) {
-        owner->onEndedBeforeOpen({ended.why, ended.rejected, m_untrusted, m_closedByPeer},
-                                 m_remote.address);
+        owner->onEndedBeforeOpen(
+            {ended.why, ended.rejected, m_untrusted, m_closedByPeer, ended.tokenFile},
+            m_remote.address);
     }
     linger();
 }

@@ -44,9 +44,10 @@ public:
         onAuthenticated(const std::optional<CertifiedIdentity>& certified,
                         const std::string& address) = 0;
 
-        /// Called when the Hello arrives on an accepted connection.
+        /// Called when the Hello arrives on an accepted connection. Without TLS, the owner
+        /// completes the remote party's identity from the Hello.
         virtual std::variant<Gatekeeper::Admission, Rejected>
-        onHello(const Hello&, const ConnectionPtr& wire) = 0;
+        onHello(const Hello&, RemoteIdentity&, const ConnectionPtr& wire) = 0;
 
         /// Called when the Welcome arrives on a dialed connection.
         virtual ReceiverPtr onWelcome(const Welcome&, const ConnectionPtr& wire) = 0;

@@ -10,6 +10,8 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 #include <poll.h>
 #include <utility>
@@ -21,17 +23,6 @@ using asio::ip::tcp;
 using boost::system::error_code;
 
 namespace {
-
-/// Compares tokens in constant time, so that the timing does not reveal the correct token.
-bool sameToken(std::string_view given, std::string_view requested)
-{
-    unsigned difference = given.size() == requested.size() ? 0 : 1;
-    for (std::size_t i = 0; i < given.size() && !requested.empty(); ++i) {
-        difference |= static_cast<unsigned char>(given[i])
-            ^ static_cast<unsigned char>(requested[i % requested.size()]);
-    }
-    return difference == 0;
-}
 
 Result<support::asio::HostAddresses> listeningAddressesOf(const Listener::Plan& plan,
                                                           const Log& log)
@@ -84,12 +75,15 @@ public:
         , m_log(std::move(log))
         , m_acceptors(std::move(acceptors))
     {
-        error_code ignored;
-        const auto local = m_acceptors.front().socket.local_endpoint(ignored);
-        m_plan.address = {local.address().to_string(), local.port()};
+        for (const auto& each : m_acceptors) {
+            error_code ignored;
+            const auto local = each.socket.local_endpoint(ignored);
+            m_addresses.push_back({local.address().to_string(), local.port()});
+        }
     }
 
-    [[nodiscard]] const Address& address() const { return m_plan.address; }
+    [[nodiscard]] const std::vector<Address>& addresses() const { return m_addresses; }
+    void acceptToken(GeneratedToken token) { m_generated = std::move(token); }
 
     void close()
     {
@@ -130,11 +124,7 @@ public:
         RemoteIdentity visitor;
         visitor.address = address;
         if (!certified) {
-            // onHello() checks the token before the gatekeeper sees the Hello.
-            visitor.role = m_plan.roleWithoutTls;
-            visitor.name = m_plan.token.empty() ? "" : "token";
-            visitor.isAuthenticated = !m_plan.token.empty();
-            return visitor;
+            return visitor; // The role follows from the token in the Hello.
         }
         visitor.role = certified->role;
         visitor.name = certified->name;
@@ -151,18 +141,32 @@ public:
         return visitor;
     }
 
-    std::variant<Gatekeeper::Admission, Rejected> onHello(const Hello& hello,
-                                                          const ConnectionPtr& wire) override
+    std::variant<Gatekeeper::Admission, Rejected>
+    onHello(const Hello& hello, RemoteIdentity& visitor, const ConnectionPtr& wire) override
     {
         if (m_closed) {
             return Rejected{Rejection::Stopping, "the node is about to stop"};
         }
-        if (!m_plan.token.empty() && !sameToken(hello.token, m_plan.token)) {
-            return Rejected{Rejection::Token,
-                            hello.token.empty() ? "the " + m_plan.name + " requires a token"
-                                                : "the token is wrong"};
+        if (m_plan.tls) {
+            return m_gatekeeper->onHello(hello, wire);
         }
-        return m_gatekeeper->onHello(hello, wire);
+        if (matchesToken(hello.token, m_plan.token)
+            || matchesToken(hello.token, m_generated.text)) {
+            visitor = {Role::Operator, "token", visitor.address, true};
+            return m_gatekeeper->onHello(hello, wire);
+        }
+        visitor.operatorCredential = whereTokenIsExpected(hello);
+        if (!m_plan.roleWithoutToken) {
+            return Rejected{.code = Rejection::Token,
+                            .reason = "the " + m_plan.name + " needs " + visitor.operatorCredential,
+                            .tokenFile = m_generated.file};
+        }
+        visitor.role = *m_plan.roleWithoutToken;
+        auto answer = m_gatekeeper->onHello(hello, wire);
+        if (auto* admission = std::get_if<Gatekeeper::Admission>(&answer)) {
+            admission->welcome.tokenFile = m_generated.file;
+        }
+        return answer;
     }
 
     ReceiverPtr onWelcome(const Welcome&, const ConnectionPtr&) override { return nullptr; }
@@ -177,6 +181,25 @@ public:
     }
 
 private:
+    [[nodiscard]] std::string whereTokenIsExpected(const Hello& hello) const
+    {
+        std::vector<std::string> ways;
+        if (!m_plan.token.empty()) {
+            ways.emplace_back("use the operator's cluster.toml, or give the node's token_file with "
+                              "--token-file");
+        }
+        if (!m_generated.file.empty()) {
+            ways.push_back("connect directly, without a token, as a user who may read "
+                           + m_generated.file);
+        }
+        if (ways.empty()) {
+            ways.emplace_back("restart the node, which could not write its token");
+        }
+        return fmt::format("the operator's token{}: {}",
+                           hello.token.empty() ? "" : ", but the given token is wrong",
+                           fmt::join(ways, ", or "));
+    }
+
     void admit(tcp::socket socket)
     {
         error_code error;
@@ -240,6 +263,8 @@ private:
     Gatekeeper* m_gatekeeper;
     Log m_log;
     std::vector<Acceptor> m_acceptors;
+    std::vector<Address> m_addresses;
+    GeneratedToken m_generated;
     std::map<std::string, std::size_t> m_open;
     std::size_t m_total = 0;
     bool m_closed = false;
@@ -257,7 +282,17 @@ Listener::~Listener()
 
 Address Listener::address() const
 {
-    return m_port->address();
+    return m_port->addresses().front();
+}
+
+std::vector<Address> Listener::addresses() const
+{
+    return m_port->addresses();
+}
+
+void Listener::acceptToken(GeneratedToken token)
+{
+    m_port->acceptToken(std::move(token));
 }
 
 Result<std::unique_ptr<Listener>> Listener::open(asio::any_io_executor executor, Plan plan,
@@ -337,7 +372,7 @@ public:
         return visitor;
     }
 
-    std::variant<Gatekeeper::Admission, Rejected> onHello(const Hello&,
+    std::variant<Gatekeeper::Admission, Rejected> onHello(const Hello&, RemoteIdentity&,
                                                           const ConnectionPtr&) override
     {
         return Rejected{Rejection::Purpose, "no process listens here"};
@@ -345,7 +380,7 @@ public:
 
     ReceiverPtr onWelcome(const Welcome& welcome, const ConnectionPtr& wire) override
     {
-        if (m_over) {
+        if (m_over || findToken(welcome.tokenFile, wire->remote().address)) {
             return nullptr;
         }
         m_over = true;
@@ -354,8 +389,13 @@ public:
         return std::exchange(m_onOpen, nullptr)(wire, welcome);
     }
 
-    void onEndedBeforeOpen(const LinkEnded& ended, const std::string&) override
+    void onEndedBeforeOpen(const LinkEnded& ended, const std::string& address) override
     {
+        findToken(ended.tokenFile, address);
+        if (!m_over && std::exchange(m_hasNewToken, false)) {
+            start();
+            return;
+        }
         m_lastGreeting = ended;
         // Try the host's next address, unless the node itself has rejected the connection.
         if (!m_over && !ended.rejected && m_connector->tryNextAddress()) {
@@ -369,6 +409,24 @@ public:
     [[nodiscard]] bool wasRefused() const { return m_refused; }
 
 private:
+    /// Takes the token from the file that the node at `address` has named, if the user has given no
+    /// token. The attempt then dials only that address, because the token is for no other.
+    bool findToken(const std::string& file, const std::string& address)
+    {
+        if (file.empty() || m_plan.tls || !m_plan.hello.token.empty()
+            || m_plan.hello.purpose == Purpose::Peer) {
+            return false;
+        }
+        const auto endpoint = parseAddress(address);
+        auto token = endpoint ? generatedTokenFor(*endpoint, file) : std::nullopt;
+        if (token) {
+            m_plan.address = *endpoint;
+            m_plan.hello.token = std::move(*token);
+            m_hasNewToken = true;
+        }
+        return m_hasNewToken;
+    }
+
     void startTimeout()
     {
         m_isConnecting = true;
@@ -434,6 +492,7 @@ private:
     std::optional<LinkEnded> m_lastGreeting;
     std::shared_ptr<SocketConnection> m_wire;
     bool m_isConnecting = false;
+    bool m_hasNewToken = false; ///< true until the connection without the token has ended
     bool m_over = false;
     bool m_failedPermanently = false;
     bool m_refused = false;

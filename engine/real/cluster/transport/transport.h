@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/real/cluster/log.h"
+#include "engine/real/cluster/transport/operator_token.h"
 #include "engine/real/cluster/transport/tls.h"
 #include "engine/real/cluster/wire/address.h"
 #include "engine/real/cluster/wire/connection.h"
@@ -16,6 +17,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 /// Listening ports and outgoing connections. All of this code runs on one io_context.
 namespace lightcone::real::cluster {
@@ -38,9 +40,9 @@ public:
     {
         Address address{};
         TlsPtr tls{}; ///< nullptr for plain text, which is allowed on loopback only
-        std::string token{}; ///< without TLS, the token that a Hello must have; empty if none
-        /// The role that accepted connections get if TLS is not used.
-        Role roleWithoutTls = Role::Operator;
+        std::string token{}; ///< without TLS, a token that makes its sender an operator
+        /// Without TLS, the role of a party that has no valid token; nullopt to reject that party.
+        std::optional<Role> roleWithoutToken = Role::Client;
         std::string name{}; ///< for logs: "peer port"
         TransportSettings settings{};
     };
@@ -56,6 +58,10 @@ public:
 
     /// Returns the first listening address, including the port that the system chose.
     [[nodiscard]] Address address() const;
+    [[nodiscard]] std::vector<Address> addresses() const;
+
+    /// Accepts this token besides the plan's, and names its file to parties without a valid token.
+    void acceptToken(GeneratedToken);
 
 private:
     class Port;
@@ -65,7 +71,8 @@ private:
 };
 
 /// One attempt to connect, which tries all addresses of the host. Destroying it cancels the
-/// attempt; no callback follows.
+/// attempt; no callback follows. If the Hello has no token, and this user may read the node's
+/// GeneratedToken, the attempt connects once more with that token.
 class Dial
 {
 public:

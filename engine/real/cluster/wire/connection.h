@@ -15,9 +15,9 @@
 /// The interfaces for using a connection. They hide sockets, frame lengths and certificates.
 namespace lightcone::real::cluster {
 
-/// What a remote party may do, from the OU field of its certificate. A peer runs a member of the
-/// cluster. A client sends requests. An observer watches. An operator watches, sends requests and
-/// injects faults.
+/// What a remote party may do, from the OU field of its certificate or from its token. A peer runs
+/// a member of the cluster. A client sends requests. An observer watches. An operator watches,
+/// sends requests and injects faults.
 enum class Role : std::uint8_t { Peer, Client, Observer, Operator };
 BOOST_DESCRIBE_ENUM(Role, Peer, Client, Observer, Operator)
 
@@ -30,6 +30,8 @@ struct RemoteIdentity
     /// True if the party has presented a certificate or a token; otherwise it connected over
     /// loopback.
     bool isAuthenticated = false;
+    /// What the party would have to present to be an operator, as a phrase for refusals.
+    std::string operatorCredential = "an operator's certificate";
 };
 
 /// An open connection, on which both sides have completed the greeting. A connection belongs to one

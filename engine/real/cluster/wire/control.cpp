@@ -1,6 +1,8 @@
 #include "engine/real/cluster/wire/control.h"
 
+#include "engine/describe/codec.h"
 #include "engine/describe/described.h"
+#include "engine/node/parameters.h"
 #include "engine/real/cluster/wire/fault_wire.h"
 
 #include <type_traits>
@@ -75,6 +77,17 @@ Result<ExplorerMessage> readExplorerMessage(BytesView body)
 Result<NodeMessage> readNodeMessage(BytesView body)
 {
     return readWhole<NodeMessage>(body, "a message of a node");
+}
+
+Result<describe::Value> decodeTermsParameters(const node::Protocol& protocol, BytesView parameters)
+{
+    // A setup has its parameters in the order of their encoding, which the card may not.
+    const auto setup = protocol.setup(node::Parameters(protocol.card()).value());
+    if (!setup) {
+        return setup.error();
+    }
+    const auto decoded = describe::decodeValue((*setup)->parameters.shape(), parameters);
+    return decoded ? decoded : fail("its parameters cannot be read: " + decoded.error().message);
 }
 
 } // namespace lightcone::real::cluster

@@ -3,7 +3,9 @@
 #include "engine/core/bytes.h"
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
+#include "engine/describe/value.h"
 #include "engine/node/effects.h"
+#include "engine/node/protocol.h"
 #include "engine/real/cluster/host/input_log.h"
 #include "engine/real/cluster/wire/fault.h"
 #include "engine/real/cluster/wire/inputs.h"
@@ -68,7 +70,7 @@ struct InjectFault
     std::string line{}; ///< the fault as a scenario line, which the node records
 };
 
-/// Informs a node of added or removed members. Only for operators, and from wire version 2 on.
+/// Informs a node of added or removed members. Only for operators.
 struct ChangeRoster
 {
     std::uint64_t id = 0;
@@ -76,7 +78,7 @@ struct ChangeRoster
 };
 BOOST_DESCRIBE_STRUCT(ChangeRoster, (), (id, roster))
 
-/// A Submit with the times of a RequestHeader. Available from wire version 5 on.
+/// A Submit with the times of a RequestHeader.
 struct TimedSubmit
 {
     Submit submit{};
@@ -176,6 +178,9 @@ Bytes toBody(const ExplorerMessage&);
 Bytes toBody(const NodeMessage&);
 Result<ExplorerMessage> readExplorerMessage(BytesView body);
 Result<NodeMessage> readNodeMessage(BytesView body);
+
+/// Decodes Terms::parameters of a node that announces this build's watchedShapes().
+Result<describe::Value> decodeTermsParameters(const node::Protocol&, BytesView parameters);
 
 /// The largest body of a Control frame. Longer checkpoints are split into parts.
 constexpr std::size_t maxControlFrameBytes = std::size_t{256} << 10;

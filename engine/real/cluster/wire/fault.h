@@ -27,7 +27,7 @@ struct ChangeLink
 BOOST_DESCRIBE_STRUCT(ChangeLink, (), (from, to, oneWay, latency, jitter, loss, reset))
 
 /// Like ChangeLink, but changes only the settings that are present, as in a simulation. A link's
-/// own settings override those of the whole network. Available from wire version 3 on.
+/// own settings override those of the whole network.
 struct AdjustLink
 {
     NodeId from{};
@@ -36,12 +36,6 @@ struct AdjustLink
     std::optional<Duration> latency{};
     Duration jitter{}; ///< applies only together with `latency`
     std::optional<double> loss{};
-
-    /// Returns the closest equivalent that a node with an earlier wire version understands.
-    [[nodiscard]] ChangeLink toChangeLink() const
-    {
-        return {from, to, oneWay, latency.value_or(Duration()), jitter, loss.value_or(0)};
-    }
 };
 BOOST_DESCRIBE_STRUCT(AdjustLink, (), (from, to, oneWay, latency, jitter, loss))
 

@@ -1,7 +1,5 @@
 #include "engine/real/cluster/wire/inputs.h"
 
-#include "engine/real/cluster/wire/messages.h"
-
 #include <utility>
 
 namespace lightcone::real::cluster {
@@ -44,29 +42,6 @@ Input withTimeLeft(RequestReceived input, Duration timeLeft, Duration age)
         return input;
     }
     return TimedRequest{std::move(input), timeLeft, age};
-}
-
-Input forWire(Input input, std::uint32_t wire)
-{
-    if (wire < admissionWire && std::holds_alternative<RequestDeclined>(input)) {
-        // Older explorers do not know RequestDeclined, and entry numbers must have no gaps. So send
-        // the drop of an unknown message, which explorers ignore.
-        return MessageDropped{};
-    }
-    if (wire >= deadlineWire) {
-        return input;
-    }
-    if (const auto* life = std::get_if<LifeChanged>(&input);
-        life != nullptr && life->pulse == LifeChange::StoodStill) {
-        return LifeChanged{LifeChange::Paused, {}};
-    }
-    if (auto* message = std::get_if<TimedMessage>(&input)) {
-        return std::move(message->input);
-    }
-    if (auto* request = std::get_if<TimedRequest>(&input)) {
-        return std::move(request->input);
-    }
-    return input;
 }
 
 DiceState stateOf(const Dice& dice)

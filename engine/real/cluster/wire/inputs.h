@@ -109,8 +109,8 @@ struct FaultInjected
 };
 BOOST_DESCRIBE_STRUCT(FaultInjected, (), (by, line))
 
-/// StoodStill means that the process did not run for a while although nobody paused it (from wire
-/// version 4 on). The node appends StoodStill together with the following Resumed, and dates it to
+/// StoodStill means that the process did not run for a while although nobody paused it.
+/// The node appends StoodStill together with the following Resumed, and dates it to
 /// the time at which the process last ran.
 enum class LifeChange : std::uint8_t { Paused, Resumed, Stopping, StoodStill };
 BOOST_DESCRIBE_ENUM(LifeChange, Paused, Resumed, Stopping, StoodStill)
@@ -123,7 +123,7 @@ struct LifeChanged
 };
 BOOST_DESCRIBE_STRUCT(LifeChanged, (), (pulse, why))
 
-/// A step whose input arrived with a deadline. Available from wire version 4 on.
+/// A step whose input arrived with a deadline.
 struct TimedMessage
 {
     MessageDelivered input{};
@@ -139,8 +139,7 @@ struct TimedRequest
 };
 BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft, age))
 
-/// The host has not passed a request to the protocol, so this is not a step. Available from wire
-/// version 5 on.
+/// The host has not passed a request to the protocol, so this is not a step.
 struct RequestDeclined
 {
     TimedRequest request{};
@@ -166,11 +165,6 @@ Duration timeLeftOf(const Input&);
 // These return a TimedMessage or TimedRequest, or the plain input if all durations are zero.
 Input withTimeLeft(MessageDelivered, Duration timeLeft);
 Input withTimeLeft(RequestReceived, Duration timeLeft, Duration age = {});
-
-/// Converts an input for an earlier wire version. Before version 5, a RequestDeclined becomes an
-/// entry without any effect. Before version 4, deadlines and ages are left out, and StoodStill
-/// becomes Paused.
-Input forWire(Input, std::uint32_t wire);
 
 /// One entry of a node's input log. Numbers start at 1 in each incarnation and have no gaps.
 struct Entry

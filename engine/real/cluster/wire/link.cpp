@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <utility>
 
 namespace lightcone::real::cluster {
@@ -20,6 +21,18 @@ std::string shortened(std::string_view text)
         out.begin(), out.end(),
         [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, ' ');
     return out;
+}
+
+std::string whyNoCommonVersion(const Hello& hello)
+{
+    const auto* program = hello.purpose == Purpose::Peer ? "peer" : "client";
+    const auto* remedy = hello.newest >= wireVersion ? "upgrade the node"
+        : hello.purpose == Purpose::Peer             ? "stop all nodes, and upgrade them"
+                                                     : "upgrade the client";
+    return fmt::format("the {} is too {} for this node, because it speaks versions {} to {} of the "
+                       "wire instead of {}: {}",
+                       program, hello.newest < wireVersion ? "old" : "new", hello.oldest,
+                       hello.newest, wireVersion, remedy);
 }
 
 } // namespace
@@ -116,11 +129,7 @@ std::optional<LinkEvent> LinkStateMachine::onGreeting(const Frame& frame)
         return onHello(frame);
     }
     if (frame.kind == FrameKind::Rejected) {
-        const auto rejected = readRejected(frame.body);
-        end(rejected ? "it refused: " + shortened(rejected->reason)
-                     : "it rejected the connection, and its reason cannot be read: "
-                    + rejected.error().message,
-            rejected ? rejected->code : Rejection::Malformed);
+        onRejected(frame);
         return std::nullopt;
     }
     if (frame.kind == FrameKind::Goodbye) {
@@ -134,16 +143,33 @@ std::optional<LinkEvent> LinkStateMachine::onGreeting(const Frame& frame)
         beginClose(m_now, welcome.error().message);
         return std::nullopt;
     }
-    if (welcome->version < oldestWire || welcome->version > newestWire) {
+    if (welcome->version != wireVersion) {
         beginClose(m_now,
                    "expected a version of the wire that was offered, found "
                        + std::to_string(welcome->version));
         return std::nullopt;
     }
-    m_version = welcome->version;
     recordRoundTrip();
     open(m_now);
     return WelcomeReceived{std::move(*welcome)};
+}
+
+void LinkStateMachine::onRejected(const Frame& frame)
+{
+    auto rejected = readRejected(frame.body);
+    if (!rejected) {
+        end("it rejected the connection, and its reason cannot be read: "
+                + rejected.error().message,
+            Rejection::Malformed);
+        return;
+    }
+    const bool isTooOld = rejected->code == Rejection::Version && rejected->newest < wireVersion;
+    end(isTooOld ? fmt::format("it is too old for this program, which needs version {} of the "
+                               "wire: stop all nodes of its cluster, and upgrade them",
+                               wireVersion)
+                 : "it refused: " + shortened(rejected->reason),
+        rejected->code);
+    m_ended->tokenFile = std::move(rejected->tokenFile);
 }
 
 std::optional<LinkEvent> LinkStateMachine::onHello(const Frame& frame)
@@ -155,15 +181,10 @@ std::optional<LinkEvent> LinkStateMachine::onHello(const Frame& frame)
         reject(m_now, {Rejection::Malformed, hello.error().message});
         return std::nullopt;
     }
-    if (hello->newest < oldestWire || hello->oldest > newestWire || hello->oldest > hello->newest) {
-        reject(m_now,
-               {Rejection::Version,
-                "it speaks versions " + std::to_string(hello->oldest) + " to "
-                    + std::to_string(hello->newest) + " of the wire, this node "
-                    + std::to_string(oldestWire) + " to " + std::to_string(newestWire)});
+    if (hello->newest < wireVersion || hello->oldest > wireVersion) {
+        reject(m_now, {Rejection::Version, whyNoCommonVersion(*hello), wireVersion});
         return std::nullopt;
     }
-    m_version = std::min(hello->newest, newestWire);
     m_phase = Phase::HelloReceived;
     return HelloReceived{std::move(*hello)};
 }
@@ -236,10 +257,9 @@ bool LinkStateMachine::send(FrameKind kind, BytesView head, BytesView rest)
     return true;
 }
 
-void LinkStateMachine::welcome(Instant now, Welcome welcome)
+void LinkStateMachine::welcome(Instant now, const Welcome& welcome)
 {
     check(m_phase == Phase::HelloReceived, "somebody to welcome");
-    welcome.version = m_version;
     push(FrameKind::Welcome, toBody(welcome));
     open(now);
 }

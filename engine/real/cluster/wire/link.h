@@ -57,6 +57,7 @@ struct LinkEnded
     std::optional<Rejection> rejected{}; ///< set when one side rejected the other
     bool untrusted = false; ///< true if TLS on either side refused a certificate or a version
     bool closedByPeer = false; ///< true if the other side closed the connection without an error
+    std::string tokenFile{}; ///< Rejected::tokenFile of the other side
 };
 
 using LinkEvent = std::variant<HelloReceived, WelcomeReceived, FrameReceived, LinkEnded>;
@@ -110,7 +111,7 @@ public:
     /// full.
     bool send(FrameKind, BytesView head, BytesView rest);
 
-    void welcome(Instant now, Welcome);
+    void welcome(Instant now, const Welcome&);
     void reject(Instant now, const Rejected&);
 
     /// Sends the reason to the other side. The link ends once the reason is written, or after a
@@ -132,7 +133,6 @@ public:
     void tick(Instant now);
 
     [[nodiscard]] Phase phase() const { return m_phase; }
-    [[nodiscard]] std::uint32_t version() const { return m_version; }
 
     /// Returns the shortest of the recent round trips, so that a full queue or a busy moment does
     /// not distort the result. The dialing side measures the greeting, and both sides measure their
@@ -145,6 +145,7 @@ private:
     std::optional<LinkEvent> onFrame(const Frame&);
     std::optional<LinkEvent> onGreeting(const Frame&);
     std::optional<LinkEvent> onHello(const Frame&);
+    void onRejected(const Frame&);
     void push(FrameKind, BytesView head, BytesView rest = {});
     void ping();
     void onPong();
@@ -170,7 +171,6 @@ private:
     std::uint64_t m_unansweredPings = 0;
     std::optional<std::uint64_t> m_pongsUntilAnswer; ///< nullopt without a challenge
     bool m_reading = true;
-    std::uint32_t m_version = 0;
     std::optional<LinkEnded> m_ended; ///< the reason for the end, until it has been reported
 };
 

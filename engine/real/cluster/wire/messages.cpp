@@ -15,23 +15,6 @@ namespace {
 // These magic bytes distinguish a connection that speaks another protocol from a damaged Hello.
 constexpr BytesView magic = "LIGHTCONE";
 
-/// Nodes of release 0.1.0 announce a fingerprint that also covers private state and writes. This
-/// build announces the same number while its messages, requests and replies are unchanged.
-struct LegacyFingerprint
-{
-    std::uint64_t exchanged; ///< the fingerprint of messages, requests and replies
-    std::uint64_t announced; ///< the fingerprint that release 0.1.0 announces for these types
-};
-constexpr LegacyFingerprint releasedShapes[] = {
-    {0xF48D7352239E9FE6ULL, 0xDFB35C5455F3A4EDULL}, // load_balancer
-    {0x81158AF0A73D97AEULL, 0x7D5E13318A8BFF2CULL}, // partitioning
-    {0x26F87225B1C34B6BULL, 0xE06DB04C86B9399EULL}, // paxos
-    {0xACEECDE8AAF40238ULL, 0x8A86646BFFA9B3A4ULL}, // raft
-    {0x4127F99AB8C469D3ULL, 0xCB7EE28660D61DC2ULL}, // replication
-    {0x46AC72DCA4D87A3BULL, 0x27015500261DAFA6ULL}, // saga
-    {0x850BC3F72795F2ACULL, 0x28DF99D363941937ULL}, // two_phase_commit
-};
-
 /// Decodes the known fields, and ignores any fields that a newer build has appended.
 template <class T>
 Result<T> readOpenEnded(BytesView bytes, std::string_view what)
@@ -46,36 +29,22 @@ Result<T> readOpenEnded(BytesView bytes, std::string_view what)
     return value;
 }
 
-/// Decodes a greeting and the SenderIdentity after it. Another build may send other data there, so
-/// an invalid SenderIdentity is ignored.
-template <class T>
-Result<T> readGreeting(BytesView bytes, std::string_view what)
+/// Like readOpenEnded(), but also decodes the members that follow the described ones, in order.
+/// Those that are missing or invalid keep their defaults.
+template <class T, class... Members>
+Result<T> readWithOptional(BytesView bytes, std::string_view what, Members T::*... members)
 {
     ByteReader reader(bytes);
     auto value = describe::decode<T>(reader);
     if (!reader.ok()) {
         return readOpenEnded<T>(bytes, what);
     }
-    ByteReader rest(bytes.substr(reader.position()));
-    auto belongs = describe::decode<SenderIdentity>(rest);
-    if (rest.ok()) {
-        value.belongs = std::move(belongs);
-    }
-    if constexpr (requires { value.roundTrip; }) {
-        const auto roundTrip = describe::decode<Duration>(rest);
-        value.roundTrip = rest.ok() ? roundTrip : Duration();
-        if (const auto presence = describe::decode<PeerStatus>(rest); rest.ok()) {
-            value.presence = presence;
+    const auto readMember = [&]<class Member>(Member& member) {
+        if (auto read = describe::decode<Member>(reader); reader.ok()) {
+            member = std::move(read);
         }
-    }
-    if constexpr (std::is_same_v<T, Hello>) {
-        if (const auto origin = describe::decode<Origin>(rest); rest.ok()) {
-            value.origin = origin;
-        }
-        if (auto ancestry = describe::decode<Bytes>(rest); rest.ok()) {
-            value.ancestry = std::move(ancestry);
-        }
-    }
+    };
+    (readMember(value.*members), ...);
     return value;
 }
 
@@ -103,9 +72,9 @@ Result<HeaderAndBody<Header>> readHeaded(BytesView body, std::string_view what,
     return read;
 }
 
-bool appendTimes(std::initializer_list<Duration> times, std::uint32_t wire, Bytes& out)
+bool appendTimes(std::initializer_list<Duration> times, Bytes& out)
 {
-    if (wire < deadlineWire || std::ranges::count(times, Duration::zero()) == std::ssize(times)) {
+    if (std::ranges::count(times, Duration::zero()) == std::ssize(times)) {
         return false;
     }
     for (const auto time : times) {
@@ -114,31 +83,11 @@ bool appendTimes(std::initializer_list<Duration> times, std::uint32_t wire, Byte
     return true;
 }
 
-template <class T>
-Bytes withMagic(const T& value)
-{
-    Bytes out(magic);
-    ByteWriter writer(out);
-    describe::encode(value, writer);
-    if (value.belongs != SenderIdentity{}) {
-        describe::encode(value.belongs, writer);
-        if constexpr (requires { value.roundTrip; }) {
-            if (value.roundTrip != Duration::zero() || value.presence) {
-                describe::encode(value.roundTrip, writer);
-            }
-            if (value.presence) {
-                describe::encode(*value.presence, writer);
-            }
-        }
-    }
-    return out;
-}
-
-template <class T>
-void appendTo(const T& value, Bytes& out)
+template <class... T>
+void appendTo(Bytes& out, const T&... values)
 {
     ByteWriter writer(out);
-    describe::encode(value, writer);
+    (describe::encode(values, writer), ...);
 }
 
 } // namespace
@@ -153,13 +102,6 @@ std::uint64_t messageShapes(const node::Card& card)
     return hasher.value();
 }
 
-std::uint64_t exchangedShapes(const node::Card& card)
-{
-    const auto* released =
-        std::ranges::find(releasedShapes, messageShapes(card), &LegacyFingerprint::exchanged);
-    return released == std::end(releasedShapes) ? watchedShapes(card) : released->announced;
-}
-
 std::uint64_t watchedShapes(const node::Card& card)
 {
     Hasher hasher;
@@ -167,18 +109,24 @@ std::uint64_t watchedShapes(const node::Card& card)
     for (const auto& shape : {card.state, card.message, card.request, card.reply, card.write}) {
         hasher.add(describe::fingerprint(*shape));
     }
-    if (card.behaviour != node::Card{}.behaviour) {
-        hasher.add(std::uint64_t{card.behaviour});
+    for (const auto& parameter : card.parameters) {
+        hasher.add(parameter.name);
+        hasher.add(describe::fingerprint(*parameter.byDefault.shape()));
     }
-    // 0 is reserved for "unknown".
-    return hasher.value() == 0 ? 1 : hasher.value();
+    hasher.add(std::uint64_t{card.behaviour});
+    return hasher.value();
 }
 
 Bytes toBody(const Hello& hello)
 {
-    auto body = withMagic(hello);
-    if (hello.origin && hello.belongs != SenderIdentity{}) {
-        appendTo(*hello.origin, body);
+    Bytes body(magic);
+    appendTo(body, hello);
+    if (hello.belongs == SenderIdentity{}) {
+        return body;
+    }
+    appendTo(body, hello.belongs);
+    if (hello.purpose == Purpose::Peer) {
+        appendTo(body, hello.origin);
         // Omit the ancestry if long names leave no room for it. The first report carries the
         // ancestry too.
         const auto ancestry = describe::toBytes(hello.ancestry);
@@ -192,12 +140,17 @@ Bytes toBody(const Hello& hello)
 
 Bytes toBody(const Welcome& welcome)
 {
-    return withMagic(welcome);
+    Bytes body(magic);
+    appendTo(body, welcome, welcome.belongs, welcome.roundTrip, welcome.presence,
+             welcome.tokenFile);
+    return body;
 }
 
 Bytes toBody(const Rejected& rejected)
 {
-    return describe::toBytes(rejected);
+    Bytes body;
+    appendTo(body, rejected, rejected.newest, rejected.tokenFile);
+    return body;
 }
 
 Result<Hello> readHello(BytesView body)
@@ -205,7 +158,8 @@ Result<Hello> readHello(BytesView body)
     if (!body.starts_with(magic)) {
         return fail("expected a Hello, which begins with LIGHTCONE");
     }
-    return readGreeting<Hello>(body.substr(magic.size()), "a Hello");
+    return readWithOptional<Hello>(body.substr(magic.size()), "a Hello", &Hello::belongs,
+                                   &Hello::origin, &Hello::ancestry);
 }
 
 Result<Welcome> readWelcome(BytesView body)
@@ -213,12 +167,13 @@ Result<Welcome> readWelcome(BytesView body)
     if (!body.starts_with(magic)) {
         return fail("expected a Welcome, which begins with LIGHTCONE");
     }
-    return readGreeting<Welcome>(body.substr(magic.size()), "a Welcome");
+    return readWithOptional<Welcome>(body.substr(magic.size()), "a Welcome", &Welcome::belongs,
+                                     &Welcome::roundTrip, &Welcome::presence, &Welcome::tokenFile);
 }
 
 Result<Rejected> readRejected(BytesView body)
 {
-    return readOpenEnded<Rejected>(body, "a Rejected");
+    return readWithOptional<Rejected>(body, "a Rejected", &Rejected::newest, &Rejected::tokenFile);
 }
 
 Result<HeaderAndBody<PeerReport>> readReport(BytesView body)
@@ -251,23 +206,23 @@ Result<HeaderAndBody<ReplyHeader>> readReply(BytesView body)
     return readHeaded<ReplyHeader>(body, "a reply");
 }
 
-FrameKind append(const MessageHeader& header, Bytes& out, std::uint32_t wire)
+FrameKind append(const MessageHeader& header, Bytes& out)
 {
-    appendTo(header, out);
-    return appendTimes({header.timeLeft}, wire, out) ? FrameKind::TimedMessage : FrameKind::Message;
+    appendTo(out, header);
+    return appendTimes({header.timeLeft}, out) ? FrameKind::TimedMessage : FrameKind::Message;
 }
 
-FrameKind append(const RequestHeader& header, Bytes& out, std::uint32_t wire)
+FrameKind append(const RequestHeader& header, Bytes& out)
 {
-    appendTo(header, out);
-    return appendTimes({header.timeLeft, header.age, header.sincePrevious}, wire, out)
+    appendTo(out, header);
+    return appendTimes({header.timeLeft, header.age, header.sincePrevious}, out)
         ? FrameKind::TimedRequest
         : FrameKind::Request;
 }
 
 void append(const ReplyHeader& header, Bytes& out)
 {
-    appendTo(header, out);
+    appendTo(out, header);
 }
 
 constexpr std::array<std::string_view, 3> refusalPrefixes{

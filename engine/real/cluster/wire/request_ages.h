@@ -38,8 +38,8 @@ public:
     {
     }
 
-    /// Returns the times of a request that is read now. For a client before wire version 4, the
-    /// request is only known to have waited since the newest bytes reached the socket.
+    /// Returns the times of a request that is read now. A request without `sincePrevious`
+    /// is only known to have waited since the newest bytes reached the socket.
     template <class Socket = Connection>
     RequestTimes timesOf(const RequestHeader& header, Instant now, const Interruption& newest,
                          Socket& socket)

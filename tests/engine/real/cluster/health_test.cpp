@@ -127,10 +127,6 @@ TEST(Health, AReplicaMustConfirmItsOwnData)
 TEST(Health, SaysWhatCannotBeCompared)
 {
     using ::testing::HasSubstr;
-    const auto mixed = compared({{"hash", {"n2"}}, {"hash", {"n1"}}, {"", {}}});
-    EXPECT_THAT(mixed.unchecked, ElementsAre(HasSubstr("n3 is neither compared nor watched")));
-    EXPECT_FALSE(mixed.isComparing);
-    EXPECT_FALSE(compared({{"hash", {}}, {"", {}}}).isComparing) << "it has no peer to wait for";
     EXPECT_THAT(compared({{cannotCompare, {}}, {cannotCompare, {}}}).unchecked,
                 ElementsAre(HasSubstr("n1 and n2 cannot be compared")));
     EXPECT_THAT(compared({{"hash", {}}}).unchecked, IsEmpty());
@@ -203,15 +199,11 @@ TEST(Health, ConditionsReachTheStatusAndTheMetrics)
         ::testing::EndsWith(
             "lightcone_condition{name=\"parked\",peer=\"\",level=\"alarm\"} 1\n"
             "lightcone_condition{name=\"disconnected\",peer=\"n\\\"3\",level=\"alarm\"} 1\n"));
-    auto earlier = statusJson(status);
-    earlier.erase("conditions");
     ClusterHealth health;
-    health.members = {{.name = "n1", .status = statusFrom(statusJson(status))},
-                      {.name = "n2", .status = statusFrom(earlier)}};
+    health.members = {{.name = "n1", .status = statusFrom(statusJson(status))}};
     evaluateHealth(health);
-    EXPECT_THAT(health.problems, ElementsAre("n1: it is parked", "n2: it is parked"));
+    EXPECT_THAT(health.problems, ElementsAre("n1: it is parked"));
     EXPECT_EQ(health.symptoms.front().name, "parked");
-    EXPECT_THAT(health.symptoms.back().text, ::testing::EndsWith("on n2: that needs release 0.5"));
 }
 
 TEST(Health, NoMemberIsAheadOfADeposedLeader)
@@ -236,10 +228,9 @@ TEST(Health, NoMemberIsAheadOfADeposedLeader)
     EXPECT_FALSE(isAhead(1, {{.name = pausedCondition}}));
 }
 
-TEST(Health, ARefusalOfAnEarlierReleaseGetsTheCurrentAdvice)
+TEST(Health, ARefusalGetsAdvice)
 {
-    const trace::Symptom refusal{.name = "refuses",
-                                 .text = "it has 5. Give it back its data, or replace the member"};
+    const trace::Symptom refusal{.name = "refuses", .text = "it has 5"};
     EXPECT_THAT(problemsOf({.conditions = {refusal}}, 90),
                 ElementsAre(::testing::StartsWith("n2: it has 5; there may be two histories")));
 }

@@ -1,4 +1,3 @@
-#include "engine/real/cluster/transport/gatekeepers.h"
 #include "engine/real/cluster/wire/link.h"
 #include "tests/engine/real/cluster/loopback.h"
 
@@ -14,40 +13,21 @@ namespace {
 const std::filesystem::path recorded =
     LIGHTCONE_SOURCE_DIR "/tests/engine/real/cluster/release_0.1.0";
 
-TEST(Release, ItsGreetingAndMessagesAreUnderstood)
+TEST(Release, ItsPeerIsToldThatItIsTooOld)
 {
-    const auto& raft = *node::findProtocol("raft");
-    NodeIdentity identity;
-    identity.cluster = identity.protocol = "raft";
-    identity.clusterId = "drawn later";
-    identity.shapes = exchangedShapes(raft.card());
-    identity.self = NodeId(2);
     auto link = LinkStateMachine::accepted({}, {});
-    std::string heard;
     const auto stream = posixFilesystem().read(recorded / "peer-stream").value();
     for (const char byte : stream) {
         link.receiveBuffer().front() = byte;
         link.onBytesReceived({}, 1);
-        const auto event = link.next();
-        if (!event) {
-            continue;
+        ASSERT_FALSE(link.next());
+        if (link.phase() != LinkStateMachine::Phase::Greeting) {
+            break;
         }
-        if (const auto* greeting = std::get_if<HelloReceived>(&*event)) {
-            EXPECT_FALSE(identity.mismatch(greeting->hello));
-            link.welcome({}, identity.welcome());
-            continue;
-        }
-        const auto body = std::get<FrameReceived>(*event).frame.body;
-        const auto message = readMessage(body).value();
-        const auto payload = raft.payload(node::PayloadRole::Message, message.rest).value();
-        Bytes again;
-        append(message.header, again);
-        payload->encode(again);
-        EXPECT_EQ(again, body);
-        heard += describe::toText(payload->describe());
     }
-    EXPECT_EQ(link.version(), 1U);
-    EXPECT_THAT(heard, ::testing::ContainsRegex("RequestVote.*AppendEntries.*price.*42"));
+    const auto rejected = readRejected(link.toWrite().substr(frameHeadBytes)).value();
+    EXPECT_EQ(rejected.code, Rejection::Version);
+    EXPECT_THAT(rejected.reason, ::testing::HasSubstr("too old"));
 }
 
 TEST(Release, ItsDataDirectoryOpensWhole)

@@ -52,12 +52,10 @@ std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) co
     return {};
 }
 
-std::string Host::whyNotForClients(const node::Payload& request) const
+bool Host::needsOperator(const node::Payload& request) const
 {
     const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
-    return card != nullptr && card->needsOperator
-        ? fmt::format("clients cannot send '{}': this needs an operator's certificate", card->name)
-        : std::string();
+    return card != nullptr && card->needsOperator;
 }
 
 Result<IncomingRequest> Host::decodeRequest(RequestId id, BytesView body, const RequestTimes& times)
@@ -84,10 +82,11 @@ Result<void> Host::handleRequest(RequestId id, BytesView body,
     if (!request) {
         return request.error();
     }
-    auto why = asker && asker->isOperator() ? std::string() : whyNotForClients(*request->body);
-    if (why.empty()) {
-        why = whyRefused(*request->body, body.size());
-    }
+    const auto missing = asker->missingCredential();
+    auto why = !missing.empty() && needsOperator(*request->body)
+        ? fmt::format("clients cannot send '{}': this needs {}",
+                      node::cardOfRequest(m_plan.protocol->card(), *request->body)->name, missing)
+        : whyRefused(*request->body, body.size());
     if (causeOfRefusal(why) == RefusalCause::DiskFull && m_admission.hasStarted(id)) {
         // An earlier attempt is already being executed. A refusal would be wrong, so wait for that
         // attempt's reply.
@@ -168,7 +167,7 @@ void Host::offerRequest(IncomingRequest request)
         recordDeclined(std::move(request), node::Answer::Unknown);
         return;
     }
-    if (!request.deadline.at || !whyNotForClients(*request.body).empty()) {
+    if (!request.deadline.at || needsOperator(*request.body)) {
         executeRequest(std::move(request));
         return;
     }

@@ -303,12 +303,13 @@ TEST(Daemon, RejectsUnknownPeersWithTheReason)
                               plan.clusterId = "the cluster's";
                           }});
     const auto& card = cluster.protocol->card();
+    cluster.stop(NodeId(2));
     const auto knock = [&](const std::function<void(Hello&)>& change) {
         Dial::Plan plan;
         plan.address = parseAddress(cluster.members[0].peer).value();
         plan.hello.cluster = "test";
         plan.hello.protocol = "raft";
-        plan.hello.shapes = exchangedShapes(card);
+        plan.hello.belongs.exchanged = messageShapes(card);
         plan.hello.from = NodeId(2);
         plan.hello.software = "another build";
         change(plan.hello);
@@ -341,12 +342,10 @@ TEST(Daemon, RejectsUnknownPeersWithTheReason)
     refused(Rejection::Protocol, "runs raft, not 'paxos'",
             [](Hello& hello) { hello.protocol = "paxos"; });
     refused(Rejection::Build, "another build) describes raft differently",
-            [](Hello& hello) { ++hello.shapes; });
-    const auto otherPrivateState = [&](Hello& hello) {
-        ++hello.shapes;
-        hello.belongs.exchanged = messageShapes(card);
-    };
-    EXPECT_EQ(knock(otherPrivateState).second, "welcome");
+            [](Hello& hello) { ++hello.belongs.exchanged; });
+    refused(Rejection::Version, "too old",
+            [](Hello& hello) { hello.oldest = hello.newest = wireVersion - 1; });
+    EXPECT_TRUE(cluster.runUntil([&] { return cluster.journals[NodeId(1)].has("too old"); }));
     refused(Rejection::Node, "this is n1, not n3", [](Hello& hello) { hello.to = NodeId(3); });
     refused(Rejection::Node, "node 9 is not one of this node's peers",
             [](Hello& hello) { hello.from = NodeId(9); });

@@ -1,6 +1,4 @@
-#include "engine/describe/described.h"
 #include "engine/real/cluster/host/peer_gossip.h"
-#include "engine/real/cluster/host/replica_check.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -17,7 +15,7 @@ class PeerGossipTest : public ::testing::Test
 protected:
     static Hello helloOf(NodeId from, std::int64_t replaced)
     {
-        return {.from = from, .belongs = {.folder = "f", .replaced = replaced}, .origin = Origin{}};
+        return {.from = from, .belongs = {.folder = "f", .replaced = replaced}};
     }
 
     const NodeId n1{1};
@@ -52,23 +50,17 @@ TEST_F(PeerGossipTest, AnUpdateIsForwardedAndTheOldDiskIsDistrusted)
     EXPECT_THAT(candidate.distrusted(), IsEmpty());
 }
 
-TEST_F(PeerGossipTest, AnUpdateDoesNotReachAnEarlierRelease)
+TEST_F(PeerGossipTest, AnAbsentPeerLearnsOfTheDiskFromItsWitnesses)
 {
-    const auto digests = describe::toBytes(Digests{1, {{4, 1, 99}}});
-    for (const auto& earlier : {Bytes(), digests}) {
-        ASSERT_TRUE(witness.handleUpdate(n3, candidate.appendTo(earlier)));
-        ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
-        EXPECT_FALSE(fresh.isUninformed(n3));
-        ASSERT_TRUE(witness.handleUpdate(n3, earlier));
-        ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
-        EXPECT_TRUE(fresh.isUninformed(n3));
-    }
+    EXPECT_FALSE(fresh.isUninformed(n3));
+    fresh.onPeerConnected(helloOf(n3, 0));
+    EXPECT_TRUE(fresh.isUninformed(n3));
 }
 
 TEST_F(PeerGossipTest, ATruncatedUpdateIsRefused)
 {
     const auto whole = fresh.appendTo({});
-    for (auto size = describe::toBytes(Digests{0}).size() + 1; size < whole.size(); ++size) {
+    for (std::size_t size = 0; size < whole.size(); ++size) {
         EXPECT_FALSE(witness.handleUpdate(n1, whole.substr(0, size))) << size;
     }
 }

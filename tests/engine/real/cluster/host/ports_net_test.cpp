@@ -109,6 +109,7 @@ Bytes wholeFrame(FrameKind kind, BytesView head, BytesView rest = {})
     return frame;
 }
 
+constexpr const char* portsToken = "t";
 constexpr BytesView welcomeStart = "\2LIGHTCONE";
 
 /// A cluster in which one member, the target, gets a test's connections. Another member is down, so
@@ -159,10 +160,12 @@ public:
         if (purpose == Purpose::Peer) {
             hello.cluster = "test";
             hello.protocol = m_cluster.protocol->card().id;
-            hello.shapes = exchangedShapes(m_cluster.protocol->card());
+            hello.belongs.exchanged = messageShapes(m_cluster.protocol->card());
             hello.from = m_absent;
             hello.incarnation = boot;
             hello.belongs.boot = boot;
+        } else if (!m_wallet) {
+            hello.token = portsToken;
         }
         return wholeFrame(FrameKind::Hello, toBody(hello));
     }
@@ -280,6 +283,7 @@ private:
     void adjust(DaemonPlan& plan)
     {
         plan.tls = tlsOf(plan.setup->member(plan.self)->name, Role::Peer);
+        plan.token = portsToken;
         if (plan.self == m_target) {
             plan.metrics = metricsPort();
         }
@@ -406,7 +410,7 @@ TEST(Ports, TakeNoQueuedFramesAsProofThatAPeerRunsTwice)
     NodePorts node("raft");
     {
         auto ended = node.connect(node.peerPort());
-        ended.send(node.hello(Purpose::Peer, 1));
+        ended.send(node.hello(Purpose::Peer));
         ASSERT_TRUE(ended.receives(welcomeStart));
         // A congested link delivers what the process sent before it ended.
         for (int report = 0; report < 6; ++report) {

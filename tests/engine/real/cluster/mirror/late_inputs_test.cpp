@@ -164,24 +164,6 @@ TEST_F(LateInputs, ANodeThatDiesInAStallFailsWhenItsPeersLastHeardIt)
     EXPECT_THAT(run.narration(), HasSubstr("may be up to"));
 }
 
-TEST_F(LateInputs, StoppedNodesOfAnEarlierReleaseReturnWhenTheyRunAgain)
-{
-    run.watcher.wire = cluster::adjustingWire;
-    begin();
-    for (std::size_t place = 0; place < 3; ++place) {
-        run.watcher.setMuted(place, true);
-    }
-    run.cluster.pass(100ms); // steps that they report only afterwards
-    run.cluster.now += 8900ms;
-    run.watcher.poll();
-    for (std::size_t place = 0; place < 3; ++place) {
-        run.watcher.setMuted(place, false);
-    }
-    run.pass(2s);
-    EXPECT_THAT(run.narration(), ::testing::ContainsRegex("11.0.s [^\n]* again"));
-    EXPECT_THAT(run.narration(), Not(HasSubstr("filled in")));
-}
-
 TEST_F(LateInputs, TheRunBeginsEarlierForAnOlderRecord)
 {
     run.watcher.setStalled(0, true);

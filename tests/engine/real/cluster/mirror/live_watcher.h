@@ -80,7 +80,6 @@ public:
     std::shared_ptr<trace::Trace> trace;
     std::vector<Input> inputs;
     cluster::LiveRecord* record = nullptr; ///< gets the same inputs
-    std::uint32_t wire = cluster::newestWire; ///< the wire version that the nodes announce
 
 private:
     class Port final : public cluster::ObservedNode
@@ -205,9 +204,7 @@ private:
             talk.control = std::make_unique<cluster::ControlPort>(*talk.port);
             talk.wire = std::make_shared<Wire>();
             talk.receiver = talk.control->addConnection(talk.wire);
-            cluster::Welcome welcome;
-            welcome.version = wire;
-            const auto watch = talk.subscription->onConnected(now, welcome);
+            const auto watch = talk.subscription->onConnected(now, {});
             (void)talk.receiver->onFrame(cluster::FrameKind::Control,
                                          cluster::toBody(cluster::ExplorerMessage(watch)));
         }

@@ -17,7 +17,6 @@ public:
         : KnownTruth(seed)
         , m_dice(seed)
     {
-        watcher.wire = m_dice.chance(0.3) ? cluster::adjustingWire : cluster::newestWire;
         if (seed % 2 == 0) {
             m_error = trace::minClockError;
             for (auto& each : cluster.nodes) {

@@ -1,6 +1,5 @@
 #include "engine/describe/described.h"
 #include "engine/real/cluster/client/waiting_client.h"
-#include "engine/real/cluster/released.h"
 #include "engine/real/cluster/source/live_plan.h"
 #include "engine/real/cluster/source/live_source.h"
 #include "engine/real/cluster/source/polled_status.h"
@@ -249,16 +248,6 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
     EXPECT_TRUE(comes([&] { return count(trace::Kind::Restart) == 1; }));
 }
 
-TEST_F(Connecting, ALargeNodeOfTheLastReleaseIsOnlyPolled)
-{
-    real::cluster::ClusterHealth health{.members = {{.status = {.dataBytes = 35'000'000}}}};
-    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind,
-              Follows::Steps);
-    health.members[0].status.dataBytes *= 3;
-    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind,
-              Follows::PollsOnly);
-}
-
 TEST_F(Connecting, AStateThatIsSlowToCopyIsOnlyPolled)
 {
     std::map<std::int64_t, std::string> store;
@@ -327,15 +316,9 @@ TEST_F(Connecting, ARunThatStaysBehindRecordsConditions)
     auto monitor = std::make_unique<MonitorAhead>(plan);
     ASSERT_TRUE(comes([&] { return monitor->round() > 1; }));
     auto& alarms = monitor->alarms;
-    const auto& card = nodes->cluster.protocol->card();
     const auto parameters = run->snapshot().branch().trace->about().parameters;
-    Bytes encoded;
-    describe::encode(parameters, encoded);
     run = real::cluster::liveSession(
-        {.plan = real::cluster::livePlan(card.id, real::cluster::announcedShapes(card, parameters),
-                                         {}, encoded)
-                     .value()
-                     .plan,
+        {.plan = real::cluster::livePlan(*nodes->cluster.protocol, parameters).value(),
          .members = nodes->cluster.members,
          .connectPlan = plan,
          .monitor = std::move(monitor)});
@@ -385,10 +368,9 @@ TEST_F(Connecting, AReplacedNodeIsSeenToReturn)
     EXPECT_TRUE(comes([&] { return count(trace::Kind::Restart, NodeId(2)) == 1; }));
 }
 
-TEST_F(Connecting, NodesOfTwoReleasesAreFollowedAndOtherParametersArePolled)
+TEST_F(Connecting, ANodeWithOtherParametersIsPolled)
 {
-    auto second =
-        std::make_shared<std::pair<std::string, std::string>>("checksNewMajority", "false");
+    auto second = std::make_shared<std::pair<std::string, std::string>>("nodes", "3");
     begin({"raft", {{"nodes", "3"}}, false, [second](real::cluster::DaemonPlan& node) {
                if (node.self == NodeId(2)) {
                    node.setup =

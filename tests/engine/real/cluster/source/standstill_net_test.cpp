@@ -163,26 +163,6 @@ TEST(ProcessPauses, LeaveTheSameOutcomesInTheTraceAsInTheClientsLog)
     EXPECT_EQ(traced, logged);
 }
 
-TEST(OlderExplorers, GetTheWelcomeOfTheirReleaseFromANodeSetToThatRelease)
-{
-    boost::asio::io_context io;
-    testing::Loopback nodes(io, {"raft", {{"nodes", "1"}, {"release", "0.5"}}});
-    Dial::Plan plan;
-    plan.address = parseAddress(nodes.members[0].control).value();
-    plan.hello.purpose = Purpose::Control;
-    plan.hello.newest = deadlineWire - 1;
-    std::optional<std::uint64_t> shapes;
-    const auto dial = Dial::start(
-        io.get_executor(), plan,
-        [&](const ConnectionPtr&, const Welcome& welcome) {
-            shapes = welcome.shapes;
-            return ReceiverPtr();
-        },
-        [](const std::string&, std::optional<Rejection>) {});
-    ASSERT_TRUE(nodes.runUntil([&] { return shapes.has_value(); }));
-    EXPECT_EQ(shapes, 0x74096F383172C764U);
-}
-
 /// Puppets whose connections end after a short silence. The second one is paused.
 class InjectedPauses : public ::testing::Test
 {

@@ -82,6 +82,7 @@ protected:
         Listener::Plan plan;
         plan.address = {"127.0.0.1", 0};
         plan.tls = std::move(tls);
+        plan.roleWithoutToken = token.empty() ? std::optional(Role::Client) : std::nullopt;
         plan.token = std::move(token);
         plan.name = "test port";
         plan.settings = settings;
@@ -278,12 +279,12 @@ TEST_F(Port, RequiresTheConfiguredToken)
     auto hello = clientHello();
     auto heard = visit(nullptr, "hello", hello);
     EXPECT_EQ(heard.rejected, Rejection::Token);
-    EXPECT_THAT(heard.why, HasSubstr("requires a token"));
+    EXPECT_THAT(heard.why, HasSubstr("--token-file"));
     for (const auto* wrong : {"open sesam", "open sesame!", "xpen sesame", "o"}) {
         hello.token = wrong;
         heard = visit(nullptr, "hello", hello);
         EXPECT_EQ(heard.rejected, Rejection::Token) << wrong;
-        EXPECT_THAT(heard.why, HasSubstr("the token is wrong"));
+        EXPECT_THAT(heard.why, HasSubstr("token is wrong"));
     }
     EXPECT_EQ(echo.hellos, 0);
     hello.token = "open sesame";

@@ -125,12 +125,6 @@ public:
         return {};
     }
 
-    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t wire) const override
-    {
-        return wire < deadlineWire ? form : std::nullopt;
-    }
-
-    std::optional<LegacyNodeFormat> form;
     std::int64_t time = 0;
     std::size_t alarms = 0;
     std::shared_ptr<const node::Disk> disk; ///< a large one
@@ -146,11 +140,11 @@ struct Visit
     std::shared_ptr<FakeConnection> connection = std::make_shared<FakeConnection>();
     ReceiverPtr receiver;
 
-    Visit(ControlPort& port, Role role, std::uint32_t wire = newestWire)
+    Visit(ControlPort& port, Role role)
     {
         connection->who.role = role;
         connection->who.name = "ann";
-        receiver = port.addConnection(connection, wire);
+        receiver = port.addConnection(connection);
     }
 
     void say(const ExplorerMessage& expected)
@@ -203,51 +197,6 @@ TEST(ControlPort, SendsTermsFirst)
     EXPECT_EQ(operators.whyNoFaults, "");
     EXPECT_EQ(operators.whyNoRequests, "");
     EXPECT_EQ(port.explorerCount(), 2u);
-}
-
-TEST(ControlPort, LeavesOutDeadlinesForOlderExplorers)
-{
-    FakeNode node;
-    ControlPort port(node);
-    Visit older(port, Role::Observer, deadlineWire - 1);
-    Visit newer(port, Role::Observer);
-    older.say(Watch{WatchFrom::Now});
-    newer.say(Watch{WatchFrom::Now});
-    node.log.append(TimedRequest{{{}, "put"}, Duration(7)}, node.tick(), {});
-    node.log.append(TimedMessage{{{}, "work"}, Duration(8)}, node.tick(), {});
-    node.log.append(LifeChanged{LifeChange::StoodStill}, node.tick(), {});
-    port.flush(milliseconds(1));
-    const auto entries = older.connection->entries();
-    EXPECT_EQ(std::get<RequestReceived>(entries.at(0).what).body, "put");
-    EXPECT_EQ(std::get<MessageDelivered>(entries.at(1).what).body, "work");
-    EXPECT_EQ(timeLeftOf(newer.connection->entries().at(1).what), Duration(8));
-    EXPECT_EQ(std::get<LifeChanged>(entries.at(2).what).pulse, LifeChange::Paused);
-}
-
-TEST(ControlPort, HidesDeclinedRequestsFromWire4AndKeepsTheNumbers)
-{
-    FakeNode node;
-    ControlPort port(node);
-    Visit older(port, Role::Observer, deadlineWire);
-    older.say(Watch{WatchFrom::Now});
-    node.log.append(RequestDeclined{}, node.tick(), {});
-    node.log.append(TimedMessage{{{}, "work"}, Duration(8)}, node.tick(), {});
-    port.flush(milliseconds(1));
-    const auto entries = older.connection->entries();
-    EXPECT_FALSE(std::get<MessageDropped>(entries.at(0).what).message.from);
-    EXPECT_EQ(timeLeftOf(entries.at(1).what), Duration(8));
-}
-
-TEST(ControlPort, ShowsOnlyOlderExplorersTheFormOfTheirRelease)
-{
-    FakeNode node;
-    node.form = LegacyNodeFormat{5, "fewer"};
-    ControlPort port(node);
-    const Visit older(port, Role::Observer, deadlineWire - 1);
-    const Visit newer(port, Role::Observer);
-    port.flush(milliseconds(1));
-    EXPECT_EQ(older.connection->all<Terms>().at(0).parameters, "fewer");
-    EXPECT_EQ(newer.connection->all<Terms>().at(0).parameters, "parameters");
 }
 
 TEST(ControlPort, RejectsPeersAndClients)

@@ -1,3 +1,4 @@
+#include "engine/describe/described.h"
 #include "engine/real/cluster/wire/link.h"
 
 #include <gmock/gmock.h>
@@ -174,8 +175,6 @@ TEST(LinkStateMachine, GreetsAndCarriesFramesBothWaysInOrder)
         ASSERT_TRUE(pair.dialer.welcomed);
         ASSERT_TRUE(pair.accepter.hello);
         EXPECT_EQ(pair.accepter.hello->cluster, "test");
-        EXPECT_EQ(pair.dialer.link.version(), newestWire);
-        EXPECT_EQ(pair.accepter.link.version(), newestWire);
         ASSERT_TRUE(pair.dialer.link.send(FrameKind::Message, "a", "1"));
         ASSERT_TRUE(pair.dialer.link.send(FrameKind::Message, "b", {}));
         ASSERT_TRUE(pair.accepter.link.send(FrameKind::Reply, {}, "c"));
@@ -252,25 +251,46 @@ TEST(LinkStateMachine, GoodbyeArrivesAfterAllEarlierFrames)
     EXPECT_EQ(pair.accepter.ended->why, "SIGTERM");
 }
 
-TEST(LinkStateMachine, AgreesOnAVersionOrGivesTheReason)
+/// Returns the rejection of a Hello that offers these versions, or nullopt if the Hello is
+/// accepted.
+std::optional<Rejected> rejectionOfVersions(std::uint32_t oldest, std::uint32_t newest)
 {
-    LinkStateMachine newer = LinkStateMachine::accepted({}, {});
-    auto hello = helloOf();
-    hello.oldest = newestWire;
-    hello.newest = newestWire + 5;
-    auto event = say(newer, {}, frameOf(FrameKind::Hello, toBody(hello) + "what is new in it"));
-    ASSERT_TRUE(event && std::holds_alternative<HelloReceived>(*event));
-    EXPECT_EQ(newer.version(), newestWire);
+    auto link = LinkStateMachine::accepted({}, {});
+    auto hello = helloOf(Purpose::Client);
+    hello.oldest = oldest;
+    hello.newest = newest;
+    if (say(link, {}, frameOf(FrameKind::Hello, toBody(hello) + "what is new in it"))) {
+        return std::nullopt;
+    }
+    return readRejected(link.toWrite().substr(frameHeadBytes)).value();
+}
 
-    LinkStateMachine strange = LinkStateMachine::accepted({}, {});
-    hello.oldest = newestWire + 1;
-    EXPECT_FALSE(say(strange, {}, frameOf(FrameKind::Hello, toBody(hello))));
-    EXPECT_EQ(strange.phase(), LinkStateMachine::Phase::Closing);
-    const auto answer = strange.toWrite();
-    const auto rejected = readRejected(answer.substr(frameHeadBytes));
-    ASSERT_TRUE(rejected);
-    EXPECT_EQ(rejected->code, Rejection::Version);
-    EXPECT_THAT(rejected->reason, HasSubstr("speaks versions 6 to 10 of the wire"));
+TEST(LinkStateMachine, AcceptsOnlyARangeThatIncludesItsVersion)
+{
+    EXPECT_FALSE(rejectionOfVersions(1, wireVersion));
+    EXPECT_FALSE(rejectionOfVersions(wireVersion, wireVersion + 5));
+    for (std::uint32_t newest = 1; newest < wireVersion; ++newest) {
+        const auto rejected = rejectionOfVersions(1, newest).value_or(Rejected{});
+        EXPECT_EQ(rejected.code, Rejection::Version);
+        EXPECT_THAT(rejected.reason, HasSubstr("too old"));
+    }
+    const auto rejected =
+        rejectionOfVersions(wireVersion + 1, wireVersion + 5).value_or(Rejected{});
+    EXPECT_EQ(rejected.newest, wireVersion);
+    EXPECT_THAT(rejected.reason, HasSubstr("too new"));
+}
+
+TEST(LinkStateMachine, TellsANodeThatIsTooOldFromOneThatIsTooNew)
+{
+    const auto whyEnded = [](const Bytes& rejection) {
+        auto link = LinkStateMachine::dialed({}, {}, helloOf());
+        const auto event = say(link, {}, frameOf(FrameKind::Rejected, rejection));
+        return event ? std::get<LinkEnded>(*event).why : std::string();
+    };
+    const Rejected rejected{Rejection::Version, "the node's reason", wireVersion + 1};
+    EXPECT_THAT(whyEnded(toBody(rejected)), HasSubstr(rejected.reason));
+    // An old node sends only the code and the reason.
+    EXPECT_THAT(whyEnded(describe::toBytes(rejected)), HasSubstr("too old"));
 }
 
 TEST(LinkStateMachine, FramesAreShortBeforeTheGreeting)

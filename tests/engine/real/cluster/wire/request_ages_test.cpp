@@ -42,7 +42,7 @@ TEST_F(AgesOfRequests, IncludeTheTimeInTheSocket)
     EXPECT_EQ(ageAt(22s, 0s, 7s), 0s) << "it was sent afterwards";
 }
 
-TEST_F(AgesOfRequests, OfOlderClientsCountFromTheLastBytes)
+TEST_F(AgesOfRequests, WithoutTimesCountFromTheLastBytes)
 {
     EXPECT_EQ(ageAt(20s, {}, {}), 3s);
 }

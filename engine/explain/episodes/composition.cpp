@@ -213,10 +213,7 @@ private:
             return nullptr;
         }
         auto follows = episode.follows;
-        // Cards of earlier releases lack `is: catchUp`, and identify a catch-up only by the name
-        // "snapshot".
-        if (!episode.nodes.empty()
-            && (meaning(episode, "is") == "catchUp" || episode.label == "snapshot")) {
+        if (!episode.nodes.empty() && meaning(episode, "is") == "catchUp") {
             const auto found = m_catchUps.find(episode.nodes.front());
             follows = found != m_catchUps.end() && found->second.first >= episode.from
                 ? found->second.second

@@ -40,6 +40,17 @@ std::vector<node::WordsCard> failuresOfEpisodes(const RunInfo& about)
     return failures;
 }
 
+/// Marks a stored card's episode "snapshot" as part of a catch-up. Cards of earlier releases
+/// identify that episode only by its name.
+void markSnapshotAsCatchUp(node::Card& card)
+{
+    for (auto& row : card.pictures.episodes) {
+        if (row.name == "snapshot" && fieldPathOf(row, "is").empty()) {
+            row.fields.push_back({"is", "catchUp"});
+        }
+    }
+}
+
 /// The max size of a file, far above the size of the longest trace.
 constexpr std::uint64_t largestFile = std::uint64_t{16} << 30U;
 
@@ -193,6 +204,7 @@ public:
         if (card.pictures.failures.empty()) {
             card.pictures.failures = failuresOfEpisodes(about->about);
         }
+        markSnapshotAsCatchUp(card);
         m_opened.trace = std::make_shared<Trace>(std::move(about->about));
         takeShapes(about->shapes);
         if (!takeBlocks()) {

@@ -152,6 +152,21 @@ TEST(LightconeFile, SavesAPrefixAndAnEmptyRun)
     }
 }
 
+TEST(LightconeFile, ReadsAStoredSnapshotEpisodeAsACatchUp)
+{
+    RunInfo about;
+    about.card.pictures.episodes = {
+        {"snapshot"}, {"other"}, {"snapshot", "", {{"is", "condition"}}}};
+    std::ostringstream out;
+    ASSERT_TRUE(saveLightcone(out, Trace(about), EventId()));
+    const auto opened = openBytes(out.str());
+    std::vector<std::string> kinds;
+    for (const auto& row : opened.trace->about().card.pictures.episodes) {
+        kinds.push_back(row.fields.empty() ? "" : row.fields.back().path);
+    }
+    EXPECT_THAT(kinds, testing::ElementsAre("catchUp", "", "condition"));
+}
+
 TEST(LightconeFile, DescribesARunOfAnUnknownProtocol)
 {
     const auto trace = synthetic::makeTrace({.seed = 77}, 100);

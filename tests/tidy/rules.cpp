@@ -262,10 +262,32 @@ std::vector<Finding> checkShape(const Source& source)
     return findings;
 }
 
+std::vector<Finding> checkNoRelease(const Source& source)
+{
+    // "release" alone is allowed, because protocols release locks and shards.
+    static const Pattern release(
+        R"((?i)\b(releases?|version|lightcone) (up to |before |since )?\d+\.\d)"
+        R"(|\b(earlier|older|old|previous|former) releases?\b|release\w*\W{1,6}\d+\.\d)"
+        R"(|(\.|->|string(_view)?&? )release\b(?!\()|currentRelease|LIGHTCONE_VERSION)");
+    std::vector<Finding> findings;
+    if (!isInOneOf(source, {"engine/protocols", "engine/kv", "engine/sim"})) {
+        return findings;
+    }
+    for (std::size_t i = 0; i < source.lines.size(); ++i) {
+        if (release.isFoundIn(source.lines[i])) {
+            findings.push_back({source.path, static_cast<int>(i) + 1,
+                                "there is one behaviour: only readers of stored data know a "
+                                "release, as engine/trace/formats/stored_settings.h does"});
+        }
+    }
+    return findings;
+}
+
 std::vector<Finding> checkAll(const Source& source)
 {
     std::vector<Finding> findings = checkLayers(source);
-    for (auto check : {checkDeterminism, checkSourceNeutrality, checkOwnSentences, checkShape}) {
+    for (auto check :
+         {checkDeterminism, checkSourceNeutrality, checkOwnSentences, checkShape, checkNoRelease}) {
         const auto more = check(source);
         findings.insert(findings.end(), more.begin(), more.end());
     }

@@ -31,6 +31,9 @@ std::vector<Finding> checkOwnSentences(const Source& source);
 /// Checks the file's length, include guard and namespace, and looks for unfinished work.
 std::vector<Finding> checkShape(const Source& source);
 
+/// Checks that no code or comment of the protocols and the simulation names a release.
+std::vector<Finding> checkNoRelease(const Source& source);
+
 /// Runs all checks above.
 std::vector<Finding> checkAll(const Source& source);
 

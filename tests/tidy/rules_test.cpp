@@ -141,6 +141,16 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"engine/protocols/raft/a.cpp", "++m_node.m_term;\n"},
         Sample{"views/common/theme/a.cpp", std::string(701, '\n')}));
 
+INSTANTIATE_TEST_SUITE_P(
+    Releases, ViolatingSample,
+    testing::Values(Sample{"engine/protocols/raft/a.cpp", "bool a = wanted.release == \"0.7\";\n"},
+                    Sample{"engine/protocols/saga/a.cpp", "std::string release;\n"},
+                    Sample{"engine/protocols/saga/a.cpp", "bool a = parameters.release.empty();\n"},
+                    Sample{"engine/kv/a.cpp", "// Releases up to 0.5 sent no deadline.\n"},
+                    Sample{"engine/kv/a.cpp", "int a; // as in earlier releases\n"},
+                    Sample{"engine/sim/a.cpp", "auto a = \"nodes=3 release=0.6\";\n"},
+                    Sample{"engine/sim/a.cpp", "auto a = trace::formats::currentRelease();\n"}));
+
 class Sound : public testing::TestWithParam<Sample>
 {
 };
@@ -153,6 +163,9 @@ TEST_P(Sound, GivesNoFinding)
 INSTANTIATE_TEST_SUITE_P(
     All, Sound,
     testing::Values(
+        Sample{"engine/trace/formats/a.cpp", "// Releases up to 0.5 stored no marks.\n"},
+        Sample{"engine/protocols/saga/a.cpp", "lock.release(); // releases an older version\n"},
+        Sample{"engine/protocols/saga/a.cpp", "double share = 0.5; Release release;\n"},
         Sample{"engine/session/a.cpp", "#include \"engine/sim/simulation.h\"\n"},
         Sample{"engine/session/a.cpp", "auto t = std::chrono::steady_clock::now();\n"},
         Sample{"engine/protocols/raft/a.cpp",

@@ -138,10 +138,10 @@ bool marksItsEnd(const scenario::parser::Scenario& run)
     });
 }
 
-/// Returns true if release 0.3 saved `run` for a control's choice. That release wrote only the
-/// actions of the lesson and the reader, at their original times, without texts or an end marker.
-bool isChoiceOfOldRelease(const scenario::parser::Scenario& lesson,
-                          const scenario::parser::Scenario& run)
+/// Returns true if `run` is a stored choice of a control that has only the actions of the lesson
+/// and the reader, at their original times, without texts or an end marker.
+bool isChoiceWithoutEndMarker(const scenario::parser::Scenario& lesson,
+                              const scenario::parser::Scenario& run)
 {
     return std::ranges::any_of(lesson.lines, isText) && std::ranges::none_of(run.lines, isText)
         && !marksItsEnd(run);
@@ -215,7 +215,7 @@ std::optional<LessonEnd> lessonEndIn(const scenario::parser::Scenario& lesson, c
                                      const trace::Trace& trace, EventId last)
 {
     const auto run = scenario::parser::parseScenario(trace.about().scenario);
-    if (run && isChoiceOfOldRelease(lesson, *run)) {
+    if (run && isChoiceWithoutEndMarker(lesson, *run)) {
         return LessonEnd{std::min(eventAt(trace, own.at), last), own.at, own.texts};
     }
     if (!run || run->cluster == lesson.cluster || !marksItsEnd(*run)) {
@@ -248,7 +248,7 @@ LessonVariation variationIn(const scenario::parser::Scenario& lesson, const Less
         };
         variation.settings = settingsChosenIn(lesson, run->cluster);
         variation.continuesTryOrSolution = !run->text.contains(readersActs)
-            && !isChoiceOfOldRelease(lesson, *run)
+            && !isChoiceWithoutEndMarker(lesson, *run)
             && (!variation.settings.empty() ? marksItsEnd(*run) : lines(*run) > lines(lesson));
     }
     const auto end = lessonEndIn(lesson, own, trace, last);

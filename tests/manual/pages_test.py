@@ -51,7 +51,7 @@ RETIRED_WORDS = {
     r"what if not": "Rerun without this fault",
 }
 
-# The window also translates the columns of its CSV files, whose names are frozen.
+# The window also translates the columns of its CSV files, whose names users' scripts depend on.
 CSV_COLUMNS = {"under way"}
 
 

@@ -119,7 +119,7 @@ bool isInstalledHeader(const Source& source)
 
 } // namespace
 
-void addFrozenNames(const Source& source, FrozenNames& frozen)
+void addStableNames(const Source& source, StableNames& stable)
 {
     const bool isInstalled = isInstalledHeader(source);
     std::ptrdiff_t openParentheses = 0;
@@ -133,14 +133,14 @@ void addFrozenNames(const Source& source, FrozenNames& frozen)
         if (isInstalled || isDescribed) {
             forEachIdentifier(line, [&](std::string_view identifier, std::size_t) {
                 if (retiredWordIn(identifier)) {
-                    frozen[std::string(identifier)].insert(parentFolderOf(source));
+                    stable[std::string(identifier)].insert(parentFolderOf(source));
                 }
             });
         }
     }
 }
 
-std::vector<Finding> checkRetiredWords(const Source& source, const FrozenNames& frozen)
+std::vector<Finding> checkRetiredWords(const Source& source, const StableNames& stable)
 {
     // Qt's layouts have stretch factors.
     const bool usesQt =
@@ -159,8 +159,8 @@ std::vector<Finding> checkRetiredWords(const Source& source, const FrozenNames& 
             // A bare word such as `most` may be a new local variable, unless it follows . -> or ::.
             const bool isMember = column > 0
                 && std::string_view(".>:").find(line[column - 1]) != std::string_view::npos;
-            const auto known = frozen.find(identifier);
-            if (known != frozen.end()
+            const auto known = stable.find(identifier);
+            if (known != stable.end()
                 && (identifier != retired->word || isMember
                     || known->second.contains(parentFolderOf(source)))) {
                 return;

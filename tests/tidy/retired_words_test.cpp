@@ -7,13 +7,13 @@ namespace {
 
 std::size_t retiredWordCount(const std::string& path, std::string_view text)
 {
-    FrozenNames frozen;
-    addFrozenNames(parseSource("engine/core/histogram.h", "Duration most() const;\n"), frozen);
-    addFrozenNames(parseSource("engine/protocols/raft/parameters.h",
+    StableNames stable;
+    addStableNames(parseSource("engine/core/histogram.h", "Duration most() const;\n"), stable);
+    addStableNames(parseSource("engine/protocols/raft/parameters.h",
                                "BOOST_DESCRIBE_STRUCT(Parameters, (),\n (nodes, mostBackOff))\n"
                                "constexpr int mostNodes = 9;\n"),
-                   frozen);
-    return checkRetiredWords(parseSource(path, text), frozen).size();
+                   stable);
+    return checkRetiredWords(parseSource(path, text), stable).size();
 }
 
 TEST(RetiredWords, AreRejectedInEachPartOfAnIdentifier)
@@ -24,7 +24,7 @@ TEST(RetiredWords, AreRejectedInEachPartOfAnIdentifier)
     }
 }
 
-TEST(RetiredWords, AreAllowedInFrozenNamesProseAndStandardTerms)
+TEST(RetiredWords, AreAllowedInStableNamesProseAndStandardTerms)
 {
     for (const auto* text :
          {"wait(parameters.mostBackOff);", "print(histogram.most());", "// the most recent",

@@ -79,12 +79,12 @@ TEST(Sources, FollowTheProjectsRules)
 TEST(Sources, HaveNoRetiredWordInAnIdentifier)
 {
     std::vector<Source> sources;
-    FrozenNames frozen;
+    StableNames stable;
     for (const auto& path : allPaths()) {
-        addFrozenNames(sources.emplace_back(sourceAt(path)), frozen);
+        addStableNames(sources.emplace_back(sourceAt(path)), stable);
     }
     for (const auto& source : sources) {
-        for (const Finding& finding : checkRetiredWords(source, frozen)) {
+        for (const Finding& finding : checkRetiredWords(source, stable)) {
             ADD_FAILURE() << finding.path << ":" << finding.line << ": " << finding.sentence;
         }
     }

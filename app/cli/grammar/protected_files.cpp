@@ -45,7 +45,7 @@ constexpr std::string_view reportingVerbs =
 /// Regular expressions that recognise each subcommand's text output. The scenarios that `export`
 /// and `experiment` write have no pattern, because they look like scenarios that users write.
 constexpr OutputSignature textSignatures[]{
-    // The first lines of a shrunk scenario, in the wording of this release and of earlier ones.
+    // The first lines of a shrunk scenario, in each wording that a stored file can have.
     {"find", R"(\A# (Invariant violated|How this breaks): |\A# .*\n# This line fails: )"},
     {"find host test challenge", R"(\A# .*\n# Shrunk from )"},
     // The history that `load` writes. Jepsen's own histories have these keys in another order.

@@ -11,7 +11,7 @@ constexpr std::string_view failoverPhrase = " takes over";
 constexpr std::string_view epochPhrase = "It leads in ";
 constexpr std::string_view beforeRole = " is ";
 constexpr std::string_view afterRole = " now";
-constexpr std::string_view afterRoleWithFields = " now, with "; // only earlier releases write it
+constexpr std::string_view afterRoleWithFields = " now, with "; // only in stored scenarios
 constexpr std::string_view sentenceEnd = ". ";
 
 bool isAnnouncement(std::string_view sentence)

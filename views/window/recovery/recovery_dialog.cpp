@@ -191,8 +191,7 @@ void RecoveryDialog::recover()
         }
         return opened;
     };
-    // A copy from release 0.5 has no checksum to detect changes of the file, so Save asks for a
-    // name.
+    // Without a stored checksum, a change of the file cannot be detected, so Save asks for a name.
     const bool knowsFile = !content.sessionFile.checksum.isEmpty();
     if (!m_files.replaceRun({content.path, tr("Recovering %1…").arg(content.name),
                              tr("Cannot recover %1").arg(content.name), open})) {

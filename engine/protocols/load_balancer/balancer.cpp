@@ -55,6 +55,9 @@ void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
         upstream.standing =
             m_configuration.drained.contains(backend) ? Standing::Drained : Standing::Up;
     }
+    if (disk.boot > 0) {
+        Picker(m_node).beginAtRandom(moment.dice);
+    }
     Health(m_node).markShortage(out);
     // Start probing at a random time. Balancers that probe simultaneously would all see the same
     // state of the backends.

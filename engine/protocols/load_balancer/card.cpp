@@ -279,7 +279,7 @@ node::Card LoadBalancer::card()
         {"degraded", "A backend that is slow, or fails requests."},
         {"full", "A backend whose queue is full."},
     };
-    card.behaviour = 6;
+    card.behaviour = 7;
     card.layout = node::Layout::Tiers;
     card.variables = {
         {"algorithm", "algorithm", "p99"},

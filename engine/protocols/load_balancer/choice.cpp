@@ -4,11 +4,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <vector>
 
 namespace lightcone::protocols::load_balancer {
 namespace {
 
 using CandidateView = std::span<const Candidate>;
+
+/// The credit that one request costs in smooth weighted round robin.
+constexpr std::int64_t oneRequest = 1'000'000'000'000;
 
 double weighted(const Candidate& candidate)
 {
@@ -85,7 +89,6 @@ const Candidate* find(CandidateView candidates, NodeId backend)
 NodeId chooseSmoothWeighted(std::span<const Candidate> candidates, Turn& turn)
 {
     check(!candidates.empty(), "a backend to choose");
-    constexpr std::int64_t oneRequest = 1'000'000'000'000;
     const auto total = static_cast<std::int64_t>(totalWeight(candidates));
     const auto unit = oneRequest / total;
     const auto* best = &candidates.front();
@@ -97,6 +100,24 @@ NodeId chooseSmoothWeighted(std::span<const Candidate> candidates, Turn& turn)
     }
     turn.current[best->backend] -= total * unit;
     return best->backend;
+}
+
+void skipToRandomPick(std::span<const Candidate> candidates, Turn& turn, Dice& dice)
+{
+    check(!candidates.empty(), "a backend to choose");
+    // The sequence repeats after `total` picks, which can be 200,000. So the credits are counted in
+    // a vector instead of the map.
+    const auto total = static_cast<std::int64_t>(totalWeight(candidates));
+    std::vector<std::int64_t> credits(candidates.size());
+    for (auto picks = dice.below(totalWeight(candidates)); picks > 0; --picks) {
+        for (std::size_t i = 0; i < credits.size(); ++i) {
+            credits[i] += candidates[i].weight;
+        }
+        *std::ranges::max_element(credits) -= total;
+    }
+    for (std::size_t i = 0; i < credits.size(); ++i) {
+        turn.current[candidates[i].backend] = credits[i] * (oneRequest / total);
+    }
 }
 
 std::uint64_t loadBoundOf(const Candidate& candidate, std::span<const Candidate> candidates,

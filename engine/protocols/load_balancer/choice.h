@@ -37,6 +37,10 @@ NodeId choose(Algorithm, std::span<const Candidate>, std::string_view key, Turn&
 /// its value when the candidates change.
 NodeId chooseSmoothWeighted(std::span<const Candidate>, Turn&);
 
+/// Sets the candidates' credits to those after a random number of picks, as if smooth weighted
+/// round robin had been running for long. Each candidate is then next in proportion to its weight.
+void skipToRandomPick(std::span<const Candidate>, Turn&, Dice&);
+
 /// Returns the max open requests that the candidate may have. The bound is the candidate's weighted
 /// share of all open requests, including the new one, times boundFactor, rounded up (Mirrokni,
 /// Thorup, Zadimoghaddam 2018).

@@ -68,13 +68,40 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
 /// region.
 NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 {
-    const auto region = m_topology.regionOf(list.front().backend);
-    const auto first = *std::ranges::find_if(
-        m_topology.backends, [&](NodeId each) { return m_topology.regionOf(each) == region; });
-    auto& last = m_turn.current[first];
+    auto& last = m_turn.current[firstInRegionOf(list.front().backend)];
     m_turn.last = NodeId(static_cast<std::uint32_t>(last));
     last = choose(Algorithm::RoundRobin, list, {}, m_turn, {}, 0, dice, &out).value;
     return m_turn.last;
+}
+
+NodeId Picker::firstInRegionOf(NodeId backend) const
+{
+    return *std::ranges::find(m_topology.backends, m_topology.regionOf(backend),
+                              [&](NodeId each) { return m_topology.regionOf(each); });
+}
+
+/// Moves each rotation to a random position. A restart loses the positions, and a balancer that
+/// restarts often would otherwise send nearly all requests to its first backends.
+void Picker::beginAtRandom(Dice& dice)
+{
+    const bool byRegion = parameters().strategy == Strategy::Geography;
+    PerNode<Candidates> rotations;
+    for (const auto backend : m_topology.backends) {
+        if (const auto weight = m_node.weightOf(backend); weight > 0 && m_node.isUsable(backend)) {
+            rotations[byRegion ? firstInRegionOf(backend) : NodeId{}].push_back({backend, weight});
+        }
+    }
+    for (const auto& [first, list] : rotations) {
+        if (parameters().algorithm == Algorithm::SmoothWeighted) {
+            skipToRandomPick(list, m_turn, dice);
+        } else if (parameters().algorithm == Algorithm::RoundRobin) {
+            m_turn.last = list[dice.below(list.size())].backend;
+            if (byRegion) {
+                m_turn.current[first] = m_turn.last.value;
+            }
+            postponeNextRestart();
+        }
+    }
 }
 
 /// Restarts round robin for a new configuration, unless the last restart was less than
@@ -87,9 +114,14 @@ void Picker::restartRoundRobin()
     const auto notBefore = static_cast<std::uint64_t>(m_turn.current[self()]);
     if (m_turn.last && totalPicks() >= notBefore) {
         m_turn = {};
-        m_turn.current[self()] =
-            static_cast<std::int64_t>(totalPicks() + wholeRounds * m_backends.size());
+        postponeNextRestart();
     }
+}
+
+void Picker::postponeNextRestart()
+{
+    m_turn.current[self()] =
+        static_cast<std::int64_t>(totalPicks() + wholeRounds * m_backends.size());
 }
 
 /// Returns the backends that are up, have a positive weight, and can take one more request.

@@ -11,6 +11,7 @@ public:
     using RoleView::RoleView;
 
     [[nodiscard]] NodeId pick(const Moment&, NodeId agent, const Ask&, Out&);
+    void beginAtRandom(Dice&);
     void restartRoundRobin();
     void countPick(NodeId backend);
 
@@ -24,6 +25,8 @@ private:
     [[nodiscard]] double costOf(const Upstream&, Instant now) const;
     [[nodiscard]] const MaglevTable& maglev();
     [[nodiscard]] NodeId pickInRegion(const std::vector<Candidate>&, Dice&, Out&);
+    [[nodiscard]] NodeId firstInRegionOf(NodeId backend) const;
+    void postponeNextRestart();
     [[nodiscard]] std::uint64_t totalPicks() const;
 
     PerNode<Upstream>& m_backends = m_node.m_backends;

@@ -1,5 +1,7 @@
 #include "tests/engine/protocols/load_balancer/cluster.h"
+#include "tests/support/recovery.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 // A healthy backend gets its share, whatever the others do.
@@ -109,6 +111,86 @@ TEST(Turns, EachRegionHasItsOwnRound)
     for (const auto& [backend, upstream] : balancer.machine().backends()) {
         EXPECT_EQ(upstream.chosen, 10U) << backend.value;
     }
+}
+
+/// Restarts the balancer 1,200 times, and sends one request from `agent` after each restart.
+/// Returns each backend's percentage of these requests.
+std::vector<double> firstPicksAfterRestarts(const Parameters& parameters, std::uint32_t agent = 1,
+                                            const std::optional<Request>& order = {})
+{
+    Driven balancer(parameters.agents + 1, parameters);
+    std::vector<double> shares(parameters.backends);
+    for (std::uint32_t boot = 1; boot <= 1200; ++boot) {
+        balancer.start();
+        if (order) {
+            balancer.ask(*order);
+        }
+        balancer.receive(agent, Ask{{clientId(1), boot}, 1, "x", {}});
+        auto share = shares.begin();
+        for (const auto& [backend, upstream] : balancer.machine().backends()) {
+            *share++ += static_cast<double>(upstream.chosen) / 12;
+        }
+    }
+    return shares;
+}
+
+auto arePercentages(const std::vector<double>& expected)
+{
+    return testing::Pointwise(testing::DoubleNear(5), expected);
+}
+
+TEST(Turns, BeginAtRandomAfterARestart)
+{
+    EXPECT_THAT(firstPicksAfterRestarts(inTurns(Algorithm::RoundRobin)),
+                arePercentages({33, 33, 33}));
+    EXPECT_THAT(firstPicksAfterRestarts(inTurns(Algorithm::RoundRobin, "1 0 1")),
+                arePercentages({50, 0, 50}));
+    EXPECT_THAT(firstPicksAfterRestarts(inTurns(Algorithm::SmoothWeighted)),
+                arePercentages({33, 33, 33}));
+    EXPECT_THAT(firstPicksAfterRestarts(inTurns(Algorithm::SmoothWeighted, "5 3 2")),
+                arePercentages({50, 30, 20}));
+}
+
+TEST(Turns, ANewConfigurationRightAfterARestartKeepsTheRandomStart)
+{
+    EXPECT_THAT(firstPicksAfterRestarts(inTurns(Algorithm::RoundRobin), 1, Weigh{{2, 2, 2}}),
+                arePercentages({33, 33, 33}));
+}
+
+TEST(Turns, BeginAtRandomInEachRegionAfterARestart)
+{
+    for (const auto algorithm : {Algorithm::RoundRobin, Algorithm::SmoothWeighted}) {
+        auto parameters = inTurns(algorithm);
+        parameters.agents = 2;
+        parameters.backends = 4;
+        parameters.strategy = Strategy::Geography;
+        parameters.regions = "eu eu us us";
+        EXPECT_THAT(firstPicksAfterRestarts(parameters, 1), arePercentages({50, 50, 0, 0}));
+        EXPECT_THAT(firstPicksAfterRestarts(parameters, 2), arePercentages({0, 0, 50, 50}));
+    }
+}
+
+TEST(Turns, AFirstStartBeginsWithTheFirstBackend)
+{
+    for (const auto algorithm : {Algorithm::RoundRobin, Algorithm::SmoothWeighted}) {
+        Driven balancer(balancerNode, inTurns(algorithm));
+        EXPECT_EQ(balancer.ask(1), b1);
+        EXPECT_EQ(balancer.ask(2), b2);
+        EXPECT_EQ(balancer.ask(3), b3);
+    }
+}
+
+TEST(Turns, FrequentRestartsStarveNoBackend)
+{
+    const auto replies =
+        test::usefulRepliesOf(R"(cluster load_balancer backends=8 clients=2 slowStart=0s
+load rate=4/s loop=open arrivals=even
+at 100ms crash lb1 for 10ms every 500ms times 20
+run 11s
+expect b1.served + b2.served < 20
+expect b5.served + b6.served + b7.served + b8.served > 10
+)");
+    EXPECT_THAT(replies.failures, testing::IsEmpty());
 }
 
 } // namespace

@@ -110,7 +110,14 @@ bool Backup::checkLogMatch(const Moment& moment, NodeId from, const Ship& ship, 
     out.refusesBecause("its write {} is another one", ship.after);
     const auto start = m_starts.find(mine);
     out.applies("asksFurtherBack", ship.after);
-    requestEntries(moment, from, start == m_starts.end() ? 1 : start->second, out);
+    // Before its first response, a node that joins a chain truncates its log at the point where the
+    // entries resume. If it may hold a required copy, it must not go back further than the logs
+    // diverge. The sender finds that point itself if its own entry is of the later view.
+    if (isChain() && minCopiesOf(parameters()) > 1 && ship.afterEpoch > mine) {
+        requestEntries(moment, from, ship.after + 1, out);
+    } else {
+        requestEntries(moment, from, start == m_starts.end() ? 1 : start->second, out);
+    }
     return false;
 }
 

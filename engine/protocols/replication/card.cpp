@@ -21,6 +21,10 @@ std::vector<node::ParameterCard> logParameterCards()
         {.name = "acknowledge",
          .text = "When a primary acknowledges a write: sync when all backups have stored it, "
                  "semiSync when k backups have, async immediately."},
+        {.name = "minCopies",
+         .text = "The number of nodes that must store a write with sync or in a chain. Writes wait "
+                 "while the view is smaller. 0 means two, or one with fewer than three nodes.",
+         .range = {0, "nodes"}},
         {.name = "k",
          .text = "The number of backups that must store a write with semiSync.",
          .range = {1, 98}},
@@ -179,7 +183,7 @@ std::uint32_t acknowledgedCopies(const Parameters& parameters)
     if (parameters.strategy == Strategy::Quorum) {
         return parameters.w;
     }
-    if (parameters.strategy == Strategy::Chain || parameters.acknowledge == Acknowledge::Sync) {
+    if (isSynchronous(parameters)) {
         return parameters.nodes;
     }
     return isSemiSync(parameters) ? std::min(parameters.k + 1, parameters.nodes) : 1;
@@ -189,9 +193,7 @@ std::uint32_t acknowledgedCopies(const Parameters& parameters)
 /// failed.
 std::uint32_t minAcknowledgedCopies(const Parameters& parameters)
 {
-    const bool isFixed =
-        parameters.strategy == Strategy::Quorum || (isSemiSync(parameters) && !parameters.fallBack);
-    return isFixed ? acknowledgedCopies(parameters) : 1;
+    return parameters.strategy == Strategy::Quorum ? parameters.w : minCopiesOf(parameters);
 }
 
 bool backupsServeReads(const Parameters& parameters)
@@ -304,7 +306,7 @@ node::Card Replication::card()
         {"fenced", "A node whose lease has expired, so it must not serve requests."},
         {"replica", "A replica in a quorum store, which has no leader."},
     };
-    card.behaviour = 17;
+    card.behaviour = 18;
     card.layout = node::Layout::Ring;
     card.variables = {
         {"acknowledge", "acknowledgement", "p50", {}, "parameters.strategy=primaryBackup"},

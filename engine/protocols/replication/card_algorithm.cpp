@@ -322,6 +322,11 @@ constexpr node::RuleRow viewRules[] = {
      "Nodes that have prepared for the change wait for a new view.", "Lightcone's addition",
      "{node} keeps the same members in view {1}. The failover or admission in progress cannot "
      "complete."},
+    {"waitsForCopies", "The view has too few members for a write: let the write wait.",
+     "With fewer copies, fewer lost disks would lose an acknowledged write.", "Common practice",
+     "{node} cannot commit write {1} until another node is admitted. A write needs {3} copies, and "
+     "the view can store {2}.",
+     "strategy=chain or acknowledge!=async"},
     {"reportsStall", "Writes wait too long for other nodes: notify the monitor.",
      "The monitor cannot see a cut link between two members.", "Lightcone's addition",
      "{node} reports a stall to the monitor. It proposes a view with {1} of the {2} members.",

@@ -1,13 +1,39 @@
 #include "engine/protocols/replication/pictures.h"
 
 namespace lightcone::protocols::replication {
+namespace {
 
-void describeEpisodes(node::Pictures& pictures)
+/// Adds the rows from which real nodes tell that too few replicas are left to acknowledge a write.
+/// The conditions spell out minCopiesOf().
+void describeMinCopies(node::Pictures& pictures)
+{
+    const auto add = [&](const std::string& when, const std::string& copies) {
+        pictures.episodes.push_back(
+            {"tooFewLeft", when, {{"needs", copies}, {"among", "member!=monitor"}}});
+        pictures.episodes.push_back(
+            {"tooFewCopies",
+             when,
+             {{"each", "members"},
+              {"fewer", copies},
+              {"among", "member=monitor"},
+              {"alarm",
+               "writes wait, because the view has fewer replicas than a write needs copies"}}});
+    };
+    add("strategy=primaryBackup and acknowledge=semiSync and !fallBack", "k+1");
+    for (const std::string mode :
+         {"strategy=primaryBackup and acknowledge=sync", "strategy=chain"}) {
+        add(mode + " and minCopies=0 and nodes!=1|2", "2");
+        add(mode + " and minCopies!=0|1", "minCopies");
+    }
+}
+
+void describeWaits(node::Pictures& pictures)
 {
     const std::vector<std::string> shipping{"Ship", "Ack", "Missing", "Piece"};
     pictures.waits = {
         {"copies", "{node} waited for {peers} to store a write", shipping},
         {"backups", "{node} waited for enough backups to store a write", shipping},
+        {"minCopies", "{node} waited for another replica to store a write", shipping},
         {"successor", "{node} waited for its successor {peers}", shipping},
         {"predecessor", "{node} waited for its predecessor {peers}", {"Ship"}},
         {"follower", "{node} waited too long for a response from {peers}", shipping},
@@ -40,29 +66,10 @@ void describeEpisodes(node::Pictures& pictures)
          {"Fetch", "Fetched", "StoreVersions", "Stored"}},
         {"caughtUp", "{peers} had caught up"},
     };
-    pictures.episodes = {
-        {"divergence"},
-        {"view",
-         "",
-         {{"write", "TakeView member=monitor and view.epoch!=1"},
-          {"is", "adaptation"},
-          {"subject", "view view.epoch"},
-          {"title", "The monitor chose a new view: {view.members}"},
-          {"many", "The monitor changed the view {count} times"}}},
-        {"hints",
-         "strategy=quorum",
-         {{"state", "hints"},
-          {"subject", "hints"},
-          {"band", "keeps hints"},
-          {"title", "{node} kept hints for replicas that did not respond"}}},
-        {"tooFewLeft", "", {{"needs", "1"}, {"among", "member!=monitor"}}},
-        {"tooFewLeft", "strategy!=quorum", {{"needs", "1"}, {"among", "member=monitor"}}},
-        {"tooFewLeft",
-         "strategy=primaryBackup and acknowledge=semiSync and !fallBack",
-         {{"needs", "k+1"}, {"among", "member!=monitor"}}},
-        {"tooFewLeft", "strategy=quorum", {{"needs", "w"}}},
-        {"tooFewLeft", "strategy=quorum", {{"needs", "r"}}},
-    };
+}
+
+void describeStalls(node::Pictures& pictures)
+{
     pictures.stalls = {
         {"leaseExpired",
          "strategy!=quorum",
@@ -99,6 +106,13 @@ void describeEpisodes(node::Pictures& pictures)
           {"label", "waits for a backup"},
           {"title", "Writes waited for a backup for {duration}"},
           {"rule", "The primary acknowledges a write only after enough backups have stored it"}}},
+        {"tooFewCopies",
+         "strategy!=quorum",
+         {{"wait", "minCopies"},
+          {"endedBy", "view"},
+          {"label", "waits for a replica"},
+          {"title", "Writes waited for another replica for {duration}"},
+          {"rule", "A write is acknowledged only when enough replicas have stored it"}}},
         {"brokenChain",
          "strategy=chain",
          {{"wait", "successor|predecessor|tail|copies"},
@@ -119,6 +133,35 @@ void describeEpisodes(node::Pictures& pictures)
           {"title", "Requests waited for a read quorum for {duration}"},
           {"rule", "A read needs replies from R replicas"}}},
     };
+}
+
+} // namespace
+
+void describeEpisodes(node::Pictures& pictures)
+{
+    describeWaits(pictures);
+    describeStalls(pictures);
+    pictures.episodes = {
+        {"divergence"},
+        {"view",
+         "",
+         {{"write", "TakeView member=monitor and view.epoch!=1"},
+          {"is", "adaptation"},
+          {"subject", "view view.epoch"},
+          {"title", "The monitor chose a new view: {view.members}"},
+          {"many", "The monitor changed the view {count} times"}}},
+        {"hints",
+         "strategy=quorum",
+         {{"state", "hints"},
+          {"subject", "hints"},
+          {"band", "keeps hints"},
+          {"title", "{node} kept hints for replicas that did not respond"}}},
+        {"tooFewLeft", "", {{"needs", "1"}, {"among", "member!=monitor"}}},
+        {"tooFewLeft", "strategy!=quorum", {{"needs", "1"}, {"among", "member=monitor"}}},
+        {"tooFewLeft", "strategy=quorum", {{"needs", "w"}}},
+        {"tooFewLeft", "strategy=quorum", {{"needs", "r"}}},
+    };
+    describeMinCopies(pictures);
 }
 
 } // namespace lightcone::protocols::replication

@@ -38,10 +38,10 @@ NodeSet Committer::awaitedJoiners(const Moment& moment) const
 /// acknowledgements.
 Index Committer::safeIndex() const
 {
-    if (waitsForMembers()) {
+    if (waitsForMembers()) { // Rule: waitsForCopies
         return m_commit;
     }
-    const bool all = isChain() || parameters().acknowledge == Acknowledge::Sync;
+    const bool all = isSynchronous(parameters());
     boost::container::small_vector<Index, 8> matches;
     for (const auto node : requiredBackups()) {
         if (!all && !isMember(node)) {

@@ -90,7 +90,11 @@ void Membership::updateRole(const Moment& moment, Out& out)
 
 void Membership::noteRoleChange(Out& out) const
 {
-    if (m_role != Role::Primary || !lacksBackups()) {
+    const bool ordersWrites = m_role == Role::Primary || m_role == Role::Head;
+    if (ordersWrites && isSynchronous(parameters()) && waitsForMembers()) {
+        out.note("{}, view {}: {}; writes wait, because each needs {} copies", wordOf(m_role),
+                 m_epoch, namesOf(m_members), minCopiesOf(parameters()));
+    } else if (m_role != Role::Primary || !lacksBackups()) {
         out.note("{}, view {}: {}", wordOf(m_role), m_epoch, namesOf(m_members));
     } else if (parameters().fallBack) {
         out.note("is the primary, view {}: {}; falls back, and acknowledges writes with {} of {} "

@@ -45,8 +45,8 @@ bool Monitor::hasFailed(const Moment& moment, NodeId node) const
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
 }
 
-/// Returns true if the monitor should keep a silent backup that semiSync needs, because the
-/// `remaining` members have fewer than k backups. This applies only to a backup that has rejoined
+/// Returns true if the monitor should keep a silent backup that writes need, because the
+/// `remaining` members are too few to commit. This applies only to a backup that has rejoined
 /// before, and so may merely be slow. Removing that backup would not unblock any write, and
 /// admitting it again would take several round trips.
 bool Monitor::awaitsNeededBackup(const Moment& moment, std::size_t remaining) const
@@ -55,7 +55,7 @@ bool Monitor::awaitsNeededBackup(const Moment& moment, std::size_t remaining) co
         return isMember(node) && hasFailed(moment, node)
             && moment.now - m_watch->leasedAt.at(node) <= stallTime(parameters());
     };
-    return isSemiSync(parameters()) && !parameters().fallBack && remaining <= parameters().k
+    return !isChain() && remaining < minCopiesOf(parameters())
         && std::ranges::any_of(m_readmitted, mayBeSlow);
 }
 

@@ -52,6 +52,25 @@ bool isSemiSync(const Parameters& parameters)
         && parameters.acknowledge == Acknowledge::SemiSync;
 }
 
+bool isSynchronous(const Parameters& parameters)
+{
+    return parameters.strategy == Strategy::Chain
+        || (parameters.strategy == Strategy::PrimaryBackup
+            && parameters.acknowledge == Acknowledge::Sync);
+}
+
+std::uint32_t minCopiesOf(const Parameters& parameters)
+{
+    if (!isSynchronous(parameters)) {
+        return isSemiSync(parameters) && !parameters.fallBack ? parameters.k + 1 : 1;
+    }
+    if (parameters.minCopies != 0) {
+        return parameters.minCopies;
+    }
+    // A pair of nodes that needed two copies would not survive any failure.
+    return parameters.nodes >= 3 ? 2 : 1;
+}
+
 Duration longestLease(const Parameters& parameters)
 {
     return Duration(static_cast<std::int64_t>(static_cast<double>(parameters.lease.count())

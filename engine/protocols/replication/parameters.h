@@ -95,13 +95,14 @@ struct Parameters
     Mistake mistake = Mistake::None;
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
+    std::uint32_t minCopies = 0; ///< 0: see minCopiesOf()
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, acknowledge, k, reads, guarantees, maxStaleness, heartbeat,
                        suspectAfter, lease, leaseDriftBound, window, maxBatch, snapshotThreshold,
                        snapshotChunk, n, r, w, versions, sloppy, readRepair, hintAfter, handoff,
                        antiEntropy, merkleDepth, giveUpAfter, mistake, fallBack, dropAfter,
-                       catchUpWindow, catchUpLog))
+                       catchUpWindow, catchUpLog, minCopies))
 
 /// Returns an error that describes the first parameter that is out of range.
 Result<void> validate(const Parameters&);
@@ -116,6 +117,14 @@ std::vector<NodeId> replicasOf(const Parameters&);
 
 /// Returns true if a primary waits for k backups.
 bool isSemiSync(const Parameters&);
+
+/// Returns true if a write is committed only when all members of the view have it: with a
+/// synchronous primary, and in a chain.
+bool isSynchronous(const Parameters&);
+
+/// Returns how many disks must have a write before a primary or a chain acknowledges it, however
+/// many nodes have failed. While the view has fewer members, writes wait.
+std::uint32_t minCopiesOf(const Parameters&);
 
 /// Returns the max time that a lease can last, measured on the monitor's clock.
 Duration longestLease(const Parameters&);

@@ -59,6 +59,9 @@ void Primary::appendWrite(const Moment& moment, RequestId id, Command command, O
                               Log{Entry{m_epoch, moment.now, id, std::move(command)}},
                               node::Sync::Forced, out);
     out.applies("ordersWrite", lastIndex(), m_epoch);
+    if (waitsForMembers()) {
+        out.applies("waitsForCopies", lastIndex(), members().size(), minCopiesOf(parameters()));
+    }
     m_writes.push_back({id, lastIndex()});
     WaitMarks(m_node).markRound(lastIndex(), out);
     Shipper(m_node).shipUpdatesToAll(moment, out);
@@ -114,7 +117,7 @@ void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
         // them.
         const bool isClose = follower.match >= needed
             || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
-        // A primary with too few backups can commit nothing until it has admitted more backups.
+        // A view with too few members can commit nothing until more nodes are admitted.
         const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
         const bool caughtUp =
             isResponsive(moment, follower) && isClose && isReady && !wouldLeaveAgain(moment, node);

@@ -232,8 +232,8 @@ private:
         const auto& settings = machine.parameters();
         if (view.members.size() > 1) {
             m_sharedView = view;
-        } else if (isSemiSync(settings) && !settings.fallBack) {
-            // A semiSync primary without backups cannot have acknowledged any write in this view.
+        } else if (minCopiesOf(settings) > 1) {
+            // A single member cannot have acknowledged any write in this view.
             return openAtLatestLog(machine, view);
         } else if (m_sharedView && m_sharedView->epoch + 1 == view.epoch) {
             // The view shrank after the old disk was lost, so no node has served in this view.
@@ -570,9 +570,7 @@ public:
                                           std::uint64_t index) const override
     {
         const auto& machine = node::machineOf<Replication>(node);
-        const bool isFinal = machine.parameters().strategy == Strategy::Chain
-            || machine.parameters().acknowledge == Acknowledge::Sync;
-        return isFinal || index == 0 ? 0 : machine.epochAt(index);
+        return isSynchronous(machine.parameters()) || index == 0 ? 0 : machine.epochAt(index);
     }
 
     bool applyAgain(const node::Node& node, std::uint64_t index, kv::Store& store) const override

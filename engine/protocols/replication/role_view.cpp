@@ -65,7 +65,7 @@ bool LogRole::lacksBackups() const
 /// Returns true if commits would also wait for a newly admitted member.
 bool LogRole::needsEachMember() const
 {
-    return isChain() || parameters().acknowledge == Acknowledge::Sync || lacksBackups();
+    return isSynchronous(parameters()) || lacksBackups();
 }
 
 bool LogRole::isResponsive(const Moment& moment, const Follower& follower) const

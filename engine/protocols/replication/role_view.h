@@ -78,7 +78,11 @@ protected:
         return m_node.containsToken(token);
     }
     [[nodiscard]] bool handsOver() const { return m_node.handsOver(); }
-    [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
+    /// Returns true if the view has fewer members than a write needs copies.
+    [[nodiscard]] bool waitsForMembers() const
+    {
+        return members().size() < minCopiesOf(parameters());
+    }
     [[nodiscard]] NodeId predecessor() const;
     [[nodiscard]] NodeId successor() const;
     [[nodiscard]] NodeSet currentFollowers() const;

@@ -152,6 +152,36 @@ private:
         return verdict;
     }
 
+    static bool isOnDisk(const Step& step, NodeId node, const Token& write)
+    {
+        const auto* disk = step.diskOf(node);
+        const auto* entry = disk != nullptr ? disk->at(write.index) : nullptr;
+        return disk != nullptr
+            && (write.index < disk->logStart || (entry != nullptr && entry->epoch == write.epoch));
+    }
+
+    /// Checks that the write has `minCopies` copies. Nodes outside the view count too, because the
+    /// head of a chain may respond in a smaller view than the one that has committed the write.
+    static Verdict hasMinCopies(const Step& step, const Acknowledgements::Write& write)
+    {
+        const auto needed = minCopiesOf(step.parameters());
+        std::uint32_t copies = 1;
+        for (NodeId node(1); copies < needed && node.value <= step.parameters().nodes;
+             ++node.value) {
+            if (node != step.node()
+                && (isOnDisk(step, node, write.position) || step.isReplaced(node))) {
+                ++copies;
+            }
+        }
+        if (copies >= needed) {
+            return std::nullopt;
+        }
+        return fmt::format("{} acknowledges write {} of view {} when it is on {} other disks, and "
+                           "{} were promised: {}",
+                           nameOf(step.node()), write.position.index, write.position.epoch,
+                           copies - 1, needed - 1, "its view has too few backups");
+    }
+
     /// Checks that enough other members have the write on disk. The node's own disk needs no check,
     /// because the reply leaves only after the write is on it.
     static Verdict isSafe(const Step& step, const Acknowledgements::Write& write)
@@ -165,11 +195,7 @@ private:
                 continue;
             }
             ++others;
-            const auto* disk = step.diskOf(node);
-            const auto* entry = disk != nullptr ? disk->at(write.position.index) : nullptr;
-            const bool has = disk != nullptr
-                && (write.position.index < disk->logStart
-                    || (entry != nullptr && entry->epoch == write.position.epoch));
+            const bool has = isOnDisk(step, node, write.position);
             // A member whose disk was replaced counts too, because its old disk may have had the
             // write.
             have += has || step.isReplaced(node) ? 1 : 0;
@@ -184,7 +210,7 @@ private:
             needed = 0;
         }
         if (have >= needed) {
-            return std::nullopt;
+            return isSynchronous(parameters) ? hasMinCopies(step, write) : std::nullopt;
         }
         return fmt::format("{} acknowledges write {} of view {} when it is on {} other disks, and "
                            "{} were promised: {}",

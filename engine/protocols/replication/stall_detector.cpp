@@ -53,7 +53,7 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
         return std::nullopt;
     }
     auto requested = view();
-    if (front() == self() && waitsForMembers()) {
+    if ((front() == self() || (isChain() && back() == self())) && waitsForMembers()) {
         return hasWaitedLong(moment) ? std::optional(requested) : std::nullopt;
     }
     const auto silent = silentMembers(moment);

@@ -1,6 +1,7 @@
 #include "engine/protocols/replication/wait_marks.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace lightcone::protocols::replication {
 
@@ -32,8 +33,15 @@ void WaitMarks::markWait(const Moment& moment, node::Subject waiter, Index index
 void WaitMarks::markFollowers(const Moment& moment, node::Subject waiter, Index index,
                               Out& out) const
 {
-    const bool any = needsAnyBackups();
     Peers peers;
+    if (isSynchronous(parameters()) && waitsForMembers()) {
+        std::ranges::copy_if(allReplicas(), std::back_inserter(peers),
+                             [&](NodeId node) { return !isMember(node); });
+        out.waits(waiter, "minCopies", spanOf(peers), minCopiesOf(parameters()) - members().size(),
+                  subject::admission);
+        return;
+    }
+    const bool any = needsAnyBackups();
     for (const auto& [node, follower] : m_followers) {
         const bool lacks = follower.match < index;
         if (any ? lacks || !isMember(node)
@@ -106,7 +114,8 @@ void WaitMarks::markWaits(const Moment& moment, Out& out) const
 /// Marks that the follower has stored the writes in (before, match].
 void WaitMarks::markStored(NodeId follower, Index before, Index match, Out& out) const
 {
-    if (!out.isMarking() || isChain() || (needsAnyBackups() && !isMember(follower))) {
+    if (!out.isMarking() || isChain() || (needsAnyBackups() && !isMember(follower))
+        || (isSynchronous(parameters()) && waitsForMembers())) {
         return;
     }
     auto write = std::ranges::upper_bound(m_writes, before, {}, &PendingWrite::index);

@@ -459,7 +459,7 @@ private:
             {"tone", "good bad"}};
         const auto meanings = partsBetween(
             "write message reply role state each locks times is needs among "
-            "tone title many reason subject wait now band alarm after same none repair",
+            "tone title many reason subject wait now band alarm after same none fewer repair",
             " ");
         m_where = "the episode '" + row.name + "'";
         checkParameters(row.when);
@@ -481,7 +481,7 @@ private:
                 checkWaits(partsBetween(value, "|"));
             } else if (meaning == "among" && pathIn(value) != "member") {
                 unknown("field", std::string(pathIn(value)), {"member"});
-            } else if (meaning == "needs") {
+            } else if (meaning == "needs" || meaning == "fewer") {
                 checkSum(value);
             } else if (meaning == "locks") {
                 follow(value, m_state);

@@ -50,7 +50,7 @@ public:
         , m_plan(std::move(plan))
         , m_log(std::move(log))
         , m_replicas(*m_plan.protocol, m_log)
-        , m_alarms(m_plan.protocol->card(), *m_plan.setup)
+        , m_alarms(m_plan.protocol->card(), *m_plan.setup, m_plan.self)
         , m_flushing(m_executor)
         , m_reporting(m_executor)
         , m_control(*this)

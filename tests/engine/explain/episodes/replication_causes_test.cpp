@@ -99,5 +99,14 @@ TEST_F(ReplicationCauses, AStaleReadLeadsToTheCutOfItsBackup)
     EXPECT_EQ(faultsOf(EpisodeType::Stale), Names{"cut"});
 }
 
+TEST_F(ReplicationCauses, WritesWaitForASecondCopy)
+{
+    for (const auto* mode : {"acknowledge=sync", "strategy=chain"}) {
+        run(mode, "run 500ms\ncrash n2\nrun 1s\ncrash n3");
+        expectWords("Writes waited for another replica");
+        EXPECT_THAT(faultsOf(EpisodeType::Outage), (Names{"crash", "crash"}));
+    }
+}
+
 } // namespace
 } // namespace lightcone::explain::episodes

@@ -95,6 +95,20 @@ TEST(ReplicationInvariants, KBackupsAreNeededEvenIfTheViewHasFewer)
               "its view has too few backups");
 }
 
+TEST(ReplicationInvariants, MinCopiesAreNeededEvenIfTheViewHasFewer)
+{
+    for (const auto minCopies : {0U, 1U}) {
+        Watched alone("no acknowledged write is lost", {.minCopies = minCopies});
+        alone.lease(1, viewOf(2, {1}));
+        alone.ask(1, kv::Put{"x", "1"});
+        EXPECT_EQ(alone.problem(), "");
+        auto committed = shipOf(viewOf(2, {1}), {}, 1, 2);
+        committed.commit = 1;
+        alone.receive(1, 1, committed);
+        EXPECT_EQ(alone.problem().empty(), minCopies == 1);
+    }
+}
+
 TEST(ReplicationInvariants, NoAcknowledgedWriteIsLost)
 {
     Watched early("no acknowledged write is lost");

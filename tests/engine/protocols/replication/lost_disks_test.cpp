@@ -142,12 +142,16 @@ TEST(LastMember, HandsOverAViewThatItsOldDiskNeverKnew)
 
 TEST(LastMember, HandsOverAViewInWhichItCouldNotAcknowledge)
 {
-    expectServiceAfterLoss(primaryBackup(Acknowledge::SemiSync), 1, 2s);
+    for (const auto& parameters :
+         {primaryBackup(Acknowledge::SemiSync), primaryBackup(), chainOf(3)}) {
+        expectServiceAfterLoss(parameters, 1, 2s);
+    }
 }
 
 TEST(LastMember, IsWaitedForIfItMayHaveServedAlone)
 {
-    for (const auto& parameters : {primaryBackup(), chainOf(3)}) {
+    for (auto parameters : {primaryBackup(), chainOf(3)}) {
+        parameters.minCopies = 1;
         Cluster cluster(parameters);
         leaveAlone(cluster, 1);
         ASSERT_TRUE(cluster.put("k", "b"));

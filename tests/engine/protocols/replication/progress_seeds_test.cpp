@@ -31,10 +31,10 @@ test::ProgressPlan progressPlan(const std::string& parameters)
 
 TEST(ReplicationProgress, AClientGetsPastTwoStaleNodes)
 {
-    for (const auto& parameters : {primaryBackup(), chainOf(3)}) {
+    for (const auto& parameters : {primaryBackup(Acknowledge::Sync, 4), chainOf(4)}) {
         Cluster cluster(parameters);
         ASSERT_TRUE(cluster.begin());
-        cluster.split({{1, 2}, {3, cluster.monitor()}});
+        cluster.split({{1, 2}, {3, 4, cluster.monitor()}});
         cluster.run(std::chrono::seconds(1));
         EXPECT_TRUE(cluster.put("x", "2"));
         EXPECT_EQ(cluster.valueAt(3, "x"), "2");

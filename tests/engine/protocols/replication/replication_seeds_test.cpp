@@ -182,6 +182,7 @@ void varyLog(SeedPlan& plan, Dice& dice)
     parameters.k = 1 + static_cast<std::uint32_t>(dice.below(parameters.nodes));
     parameters.fallBack = parameters.k == parameters.nodes || dice.chance(0.3);
     parameters.dropAfter = dice.chance(0.7) ? 1ms : 600ms;
+    parameters.minCopies = static_cast<std::uint32_t>(dice.below(parameters.nodes + 1));
     plan.setup = setupOf(parameters);
 }
 

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/host/alarms/needs.h"
 #include "engine/trace/card_evaluator.h"
 #include "engine/trace/card_rows.h"
 
@@ -27,13 +28,14 @@ std::string filledAlarm(std::string_view pattern, const trace::CardEvaluator& sc
 
 } // namespace
 
-CardAlarms::CardAlarms(const node::Card& card, const node::Setup& setup)
+CardAlarms::CardAlarms(const node::Card& card, const node::Setup& setup, NodeId self)
 {
     m_about.members = setup.members;
     m_about.parameters = setup.parameters;
     for (const auto& row : card.pictures.episodes) {
         if (!fieldPathOf(row, "alarm").empty()
-            && trace::CardEvaluator(m_about, &setup.parameters).holds(row.when)) {
+            && trace::CardEvaluator(m_about, &setup.parameters).holds(row.when)
+            && trace::CardEvaluator(m_about, nullptr, self).holds(fieldPathOf(row, "among"))) {
             const auto after = parseDuration(fieldPathOf(row, "after"));
             m_rules.push_back({row, after ? *after : Duration::zero()});
         }
@@ -79,6 +81,14 @@ void CardAlarms::evaluateRule(AlarmRule& row, const node::Node& node, Instant no
     const auto field = node.field(fieldPathOf(card, "each"));
     const auto& elements = trace::elementsOf(field.exists() ? &field : nullptr);
     const std::size_t step = field.exists() && field.kind() == describe::ShapeKind::Map ? 2 : 1;
+    if (const auto fewer = fieldPathOf(card, "fewer"); !fewer.empty()) {
+        const trace::CardEvaluator parameters(m_about, &m_about.parameters);
+        if (std::cmp_less(elements.size() / step,
+                          sumOf(fewer, parameters, std::ssize(m_about.members)))) {
+            note({}, {});
+        }
+        return;
+    }
     for (auto i = step - 1; i < elements.size(); i += step) {
         if (!trace::CardEvaluator(m_about, &elements[i])
                  .holds(none.empty() ? fieldPathOf(card, "state") : none)) {

@@ -13,7 +13,7 @@ namespace lightcone::real::cluster {
 class CardAlarms
 {
 public:
-    CardAlarms(const node::Card&, const node::Setup&);
+    CardAlarms(const node::Card&, const node::Setup&, NodeId self);
 
     /// Evaluates the conditions twice a second, or less often if the evaluation would take more
     /// than 1 % of the time.

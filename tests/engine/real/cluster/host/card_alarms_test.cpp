@@ -21,7 +21,7 @@ std::vector<std::string> alarmsAfter(const std::string& text, const std::string&
     const auto state = run.states->at(EventId(run.trace->size()));
     check(state.node(id) != nullptr, "a member");
     const auto node = plan->protocol->restoreNode(id, plan->setup, state.node(id)->state).value();
-    CardAlarms alarms(plan->protocol->card(), *plan->setup);
+    CardAlarms alarms(plan->protocol->card(), *plan->setup, id);
     alarms.tick(*node, {});
     alarms.tick(*node, Instant(std::chrono::seconds(seconds)));
     NodeStatus status;
@@ -60,6 +60,24 @@ TEST(CardAlarms, NoBackendWorks)
     EXPECT_THAT(alarmsAfter(text, "lb1", 9), IsEmpty());
     EXPECT_THAT(alarmsAfter(text + "crash b2\nrun 9s\n", "lb1", 9),
                 ElementsAre(HasSubstr("no working backend")));
+}
+
+TEST(CardAlarms, TheViewIsTooSmallForAWrite)
+{
+    const auto alarmsWith = [](const std::string& settings, const std::string& name = "monitor") {
+        return alarmsAfter("cluster replication " + settings + "\ncrash n2\nrun 1s\n", name, 0);
+    };
+    for (const std::string mode : {"acknowledge=sync ", "strategy=chain "}) {
+        EXPECT_THAT(alarmsWith(mode), IsEmpty());
+        EXPECT_THAT(alarmsWith(mode + "nodes=2"), IsEmpty());
+        EXPECT_THAT(alarmsWith(mode + "minCopies=1\ncrash n3"), IsEmpty());
+        EXPECT_THAT(alarmsWith(mode + "\ncrash n3"), testing::SizeIs(1));
+        EXPECT_THAT(alarmsWith(mode + "\ncrash n3", "n1"), IsEmpty()) << "one member reports it";
+        EXPECT_THAT(alarmsWith(mode + "minCopies=3"), testing::SizeIs(1));
+    }
+    EXPECT_THAT(alarmsWith("acknowledge=semiSync k=2"), testing::SizeIs(1));
+    EXPECT_THAT(alarmsWith("acknowledge=semiSync k=2 fallBack=true"), IsEmpty());
+    EXPECT_THAT(alarmsWith("acknowledge=async\ncrash n3"), IsEmpty());
 }
 
 } // namespace

@@ -1,11 +1,27 @@
 #include "engine/real/cluster/host/fixed/parameters.h"
 
 #include "engine/real/cluster/host/status.h"
+#include "engine/trace/formats/stored_settings.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 
 namespace lightcone::real::cluster {
+
+namespace {
+
+/// Returns true if the stored data follows a retired setting that today's steps cannot continue.
+/// Without `countsOnce`, a saga's countermeasures stored too little to compensate it.
+bool needsRetiredSteps(const FolderParameters& stored, const node::FixedParameter& retired)
+{
+    return retired.name == "countsOnce" && retired.value == "false"
+        && std::ranges::any_of(stored.fixed, [](const node::FixedParameter& each) {
+               return (each.name == "commutative" || each.name == "versionFile")
+                   && each.value == "true";
+           });
+}
+
+} // namespace
 
 FolderParameters fixedParametersOf(const node::Protocol& protocol, const node::Setup& setup)
 {
@@ -28,16 +44,20 @@ std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol& protocol
             return each.part == old.part && each.name == old.name;
         });
         const auto* requested = found != now.fixed.end() ? &*found : nullptr;
-        if (requested != nullptr && requested->value == old.value) {
+        const bool isRetired = trace::formats::isRetiredSetting(protocol.card().id, old.name);
+        if (isRetired ? !needsRetiredSteps(before, old)
+                      : requested != nullptr && requested->value == old.value) {
             continue;
         }
         auto change = node::rescueOf(protocol).reconfiguration(old, requested, disk);
         if (change.kind != node::Reconfiguration::Kind::Works) {
-            change.text = fmt::format("a change of {} from \"{}\" to {}, because {}",
-                                      parameterText(old), printable(old.value),
-                                      requested != nullptr ? '"' + printable(requested->value) + '"'
-                                                           : "nothing",
-                                      change.text);
+            change.text = fmt::format(
+                "a change of {} from \"{}\" to {}, because {}{}", parameterText(old),
+                printable(old.value),
+                requested != nullptr ? '"' + printable(requested->value) + '"' : "nothing",
+                change.text,
+                isRetired ? " (run the previous release for that, which still has this parameter)"
+                          : "");
             changes.push_back(std::move(change));
         }
     }

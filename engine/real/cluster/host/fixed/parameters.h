@@ -15,7 +15,8 @@ FolderParameters fixedParametersOf(const node::Protocol&, const node::Setup&);
 std::string parameterText(const node::FixedParameter&);
 
 /// Returns the parameter changes that the data on this disk cannot safely follow, the worst first.
-/// Each change's text names both values and the impact.
+/// Each change's text names both values and the impact. Dropping a retired setting is such a change
+/// only while the data depends on that setting.
 std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol&, const node::Disk&,
                                                   const FolderParameters& before,
                                                   const FolderParameters& now);

@@ -110,6 +110,45 @@ std::vector<std::string> refusersAfterUpgrade(const std::string& before,
     return refusers;
 }
 
+/// Gives each member a directory that also stores `countsOnce`, with its disk after the scenario.
+/// Returns how many members refuse to start.
+int refusersWithCountsOnce(const std::string& scenario, const std::string& value)
+{
+    const auto plan =
+        preparePlan(scenario::parser::parseScenario("cluster " + scenario + "\n").value()).value();
+    const auto today = fixedParametersOf(*plan->protocol, *plan->setup);
+    auto old = today;
+    old.fixed.push_back({"countsOnce", value, {}, false});
+    const auto recording = session::recordScenario(plan).value();
+    int refusers = 0;
+    for (const auto& sight : recording.run->simulation().sights()) {
+        test::MemoryFilesystem files;
+        EXPECT_TRUE(files.makeDirectory("data") && saveParameters(files, "data", old));
+        const bool starts =
+            checkParameters(files, "data", *plan->protocol, *plan->setup, *sight.disk).has_value();
+        EXPECT_TRUE(storedParameters(files, "data").value().fixed == (starts ? today : old).fixed);
+        refusers += starts ? 0 : 1;
+    }
+    return refusers;
+}
+
+TEST(FixedParameters, LoseARetiredSettingUnlessAnOpenSagaNeedsIt)
+{
+    const std::string saga =
+        "saga script=\"service shop left=5 service till cash=0 saga sell step pack on shop: take "
+        "left 1 undo add left 1 step pay on till: add cash 1 pivot\"";
+    const std::string open = "\ncrash till\nrequest start sell\nrun 50ms";
+    EXPECT_EQ(refusersWithCountsOnce(saga + open, "true"), 0);
+    EXPECT_EQ(refusersWithCountsOnce(saga + open, "false"), 0);
+    for (const auto* guard : {" versionFile=true", " commutative=true"}) {
+        SCOPED_TRACE(guard);
+        EXPECT_EQ(refusersWithCountsOnce(saga + guard + open, "true"), 0);
+        EXPECT_EQ(refusersWithCountsOnce(saga + guard + open, "false"), 2);
+        EXPECT_EQ(refusersWithCountsOnce(saga + guard + "\nrequest start sell\nrun 5s", "false"),
+                  0);
+    }
+}
+
 TEST(FixedParameters, ThatWereNotKeptMustAgreeWithTheOpenSagas)
 {
     using Names = std::vector<std::string>;

@@ -10,8 +10,8 @@
 /// vanish later.
 namespace lightcone::node_program {
 
-/// Fails if the member has run before and its data directory is unused. `again` is the
-/// nodeOptionsText() for the commands that the error suggests.
+/// Fails if the data directory is unused, and the member either has run before or cannot write its
+/// marker. `again` is the nodeOptionsText() for the commands that the error suggests.
 Result<void> checkFirstStart(const Settings&, const std::string& again);
 
 /// Writes the marker durably, unless it exists already.

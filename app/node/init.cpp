@@ -220,6 +220,7 @@ InitReport makeCluster(const InitOptions& asked)
     const auto& protocol = protocolOf(protocolName);
     const auto& card = protocol.card();
     requested.protocol = card.id;
+    const auto notice = dropRetiredParameters(card, requested.parameters);
     requested.name = requested.name.empty() ? card.id : requested.name;
     requested.id = requested.id.empty() ? real::cluster::randomHexId() : requested.id;
     if (requested.asService && !hasRemoteHost(requested.hosts)) {
@@ -245,6 +246,9 @@ InitReport makeCluster(const InitOptions& asked)
         made.warnings.push_back(fmt::format(
             "there are {} hosts for {}, so the extra hosts are unused", requested.hosts.size(),
             language::counted(setup->members.size(), "member")));
+    }
+    if (!notice.empty()) {
+        made.warnings.push_back(notice);
     }
     describeTimeouts(requested, card, *setup, roundTrip, made);
     if (asked.id.empty()) { // The nodes of an existing cluster are already running.

@@ -52,6 +52,11 @@ int complain(const Error& error)
     return wrong;
 }
 
+void warn(const std::string& text)
+{
+    std::cerr << "lightcone-node: warning: " << text << '\n';
+}
+
 using Arguments = std::vector<std::string>;
 
 Arguments listOf(const options::variables_map& given, const std::string& name)
@@ -104,7 +109,7 @@ options::options_description nodeOptions()
     add("data", text("DIR"), "the data directory");
     add("state-dir", text("DIR"),
         "where the node records its first start, outside the data volume; default: next to the "
-        "configuration file");
+        "configuration file; required for a first start without --config");
     add("authority", text("FILE"), "TLS: the CA certificate (PEM file)");
     add("certificate", text("FILE"), "TLS: the node's certificate (PEM file)");
     add("key", text("FILE"), "TLS: the node's private key (PEM file)");
@@ -386,6 +391,10 @@ int serve(const Settings& settings, const std::string& again, const PasswordReda
         return complain(hasData.error());
     }
     const auto log = openLog(settings, passwords);
+    if (!settings.notice.empty()) {
+        log(real::cluster::LogLevel::Warning, "the configuration is outdated",
+            {{"why", settings.notice}});
+    }
     // All work except disk syncs runs on one thread.
     boost::asio::io_context io(1);
     keepDescriptorsForTheDisk(plan.transport);
@@ -395,10 +404,9 @@ int serve(const Settings& settings, const std::string& again, const PasswordReda
         return mayPass(daemon.error()) ? failed : wrong;
     }
     if (const auto noted = recordFirstStart(settings); !noted) {
-        log(real::cluster::LogLevel::Warning,
-            "cannot note its start, so it will not notice a missing data volume",
+        log(real::cluster::LogLevel::Warning, "cannot record its start",
             {{"why", noted.error().text()},
-             {"next", "give --state-dir a folder that the node can write to"}});
+             {"next", "give --state-dir a writable folder outside the data volume"}});
     }
     int status = fine;
     boost::asio::signal_set signals(io, SIGTERM, SIGINT);
@@ -456,7 +464,8 @@ int run(const options::variables_map& given, const RepairCommand* verb,
     takeFlags(given, requested);
     auto settings = resolveSettings(requested);
     settings.stateDirectory = textOf(given, "state-dir");
-    if (settings.stateDirectory.empty() && given.count("config") != 0) {
+    settings.keepsStateWithConfig = settings.stateDirectory.empty() && given.count("config") != 0;
+    if (settings.keepsStateWithConfig) {
         settings.stateDirectory = std::filesystem::absolute(textOf(given, "config")).parent_path();
     }
     const auto again = nodeOptionsText(textOf(given, "config"), textOf(given, "data"));
@@ -469,6 +478,9 @@ int run(const options::variables_map& given, const RepairCommand* verb,
             complain(fail(std::string("the node cannot continue: ") + error.what()));
             return failed;
         }
+    }
+    if (!settings.notice.empty()) {
+        warn(settings.notice);
     }
     verb->work({settings, again, given.count("yes") != 0, given.count("alone") != 0,
                 given.count("dump") != 0, textOf(given, "output"), textOf(given, "config"),
@@ -532,7 +544,7 @@ int init(const options::variables_map& given)
         std::cout << line << '\n';
     }
     for (const auto& warning : made.warnings) {
-        std::cerr << "lightcone-node: warning: " << warning << '\n';
+        warn(warning);
     }
     std::cout << (made.commands.empty() ? "" : "\n");
     for (const auto& line : made.commands) {

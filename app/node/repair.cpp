@@ -266,7 +266,8 @@ void snapshot(const RepairOptions& repair)
     required(
         writeFile(repair.output,
                   real::cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
-                                                 real::cluster::wallNow(), std::move(*contents)})));
+                                                 real::cluster::wallNow(), std::move(*contents)}),
+                  FileAccess::Private));
     std::cout << fmt::format("saved {} to {}. To restore the snapshot into a new cluster:\n"
                              "  lightcone-cli restore NEW/operator/cluster.toml {}\n",
                              keys, repair.output, shellQuoted(repair.output));
@@ -282,7 +283,9 @@ void replace(const RepairOptions& repair)
                            "directory, and run {}; or start over with lightcone-node init",
                            settings.name, text, commandFor(repair, "inspect")));
     }
-    const bool asks = kind == node::Replacement::Kind::Loses;
+    // Without rules for a lost disk, the member forgets its votes and its acknowledged writes.
+    const bool asks = kind == node::Replacement::Kind::Loses
+        || dynamic_cast<const node::Rescuable*>(settings.protocol) == nullptr;
     if (asks) {
         agreeTo(repair, settings.name + " " + text + ".");
     }

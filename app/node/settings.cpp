@@ -230,7 +230,7 @@ const node::Protocol& protocolOf(const RawSetting& name)
     refuse(name.error("'" + name.text + "' is not a protocol: expected one of " + known));
 }
 
-Settings resolveSettings(const RawSettings& requested)
+Settings resolveSettings(RawSettings requested)
 {
     if (!requested.protocol) {
         refuse("expected a protocol: protocol = \"raft\" in the file, or --protocol raft");
@@ -240,6 +240,7 @@ Settings resolveSettings(const RawSettings& requested)
     }
     Settings settings;
     settings.protocol = &protocolOf(*requested.protocol);
+    settings.notice = dropRetiredParameters(settings.protocol->card(), requested.parameters);
     settings.setup = required(setupOf(*settings.protocol, requested));
     settings.members = required(membersOf(*settings.setup, requested));
     settings.cluster = requested.cluster ? requested.cluster->text : settings.protocol->card().id;

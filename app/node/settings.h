@@ -6,7 +6,9 @@
 #include "engine/real/cluster/host/daemon.h"
 #include "engine/real/cluster/transport/tls.h"
 #include "engine/real/cluster/wire/messages.h"
+#include "engine/trace/formats/stored_settings.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -57,6 +59,9 @@ struct Settings : real::cluster::DaemonPlan
 {
     std::string name{};
     std::string stateDirectory{}; ///< holds the marker of the first start; empty: no marker
+    /// True if the marker is beside the configuration, without which the node cannot start at all.
+    bool keepsStateWithConfig = false;
+    std::string notice{}; ///< see dropRetiredParameters()
     real::cluster::TlsFiles tlsFiles{};
     std::string logLevel = "info";
     LogFormat logFormat = LogFormat::Text;
@@ -69,7 +74,24 @@ struct Settings : real::cluster::DaemonPlan
     }
 };
 
-Settings resolveSettings(const RawSettings&);
+Settings resolveSettings(RawSettings);
+
+/// Removes the parameters that the protocol no longer has. Returns the notice that names them, or
+/// an empty string if there are none.
+template <class Value>
+std::string dropRetiredParameters(const node::Card& card,
+                                  std::vector<std::pair<std::string, Value>>& parameters)
+{
+    std::vector<std::string> dropped;
+    std::erase_if(parameters, [&](const auto& each) {
+        const bool isRetired = trace::formats::isRetiredSetting(card.id, each.first);
+        if (isRetired && !std::ranges::contains(dropped, each.first)) {
+            dropped.push_back(each.first);
+        }
+        return isRetired;
+    });
+    return trace::formats::retiredSettingsNotice(dropped);
+}
 
 /// Looks up a protocol. The error lists the known names.
 const node::Protocol& protocolOf(const RawSetting&);

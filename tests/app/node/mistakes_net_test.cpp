@@ -492,14 +492,15 @@ TEST_F(OperatorError, MembersWithoutTheirVolumesDoNotStartASecondCluster)
     EXPECT_THAT(type(commandFor("reset", 2)).output, HasSubstr("expected an empty data directory"));
 }
 
-TEST_F(OperatorError, AMemberThatCannotRecordItsStartWarnsAndServes)
+TEST_F(OperatorError, AMemberWithDataThatCannotRecordItsStartWarnsAndServes)
 {
-    begin("", 1);
+    beginWithData("");
+    nodes->kill(1);
     test::Process node({LIGHTCONE_NODE_PATH, "--config", at(configOf(1)), "--state-dir",
                         at(configOf(1)) + "/state"},
                        at("alone"));
-    ask("put x 1");
-    EXPECT_THAT(node.output(), HasSubstr("cannot note its start"));
+    untilLevel();
+    EXPECT_THAT(node.output(), HasSubstr("--state-dir"));
 }
 
 TEST_F(OperatorError, ChangedQuorumsNeedConfirmationOnEachMember)

@@ -58,8 +58,8 @@ TEST_F(NodeSettings, OptionsOverrideTheFile)
 {
     testing::Process flags({LIGHTCONE_NODE_PATH, "--protocol", "raft", "--set", "nodes=1", "--id",
                             "n1", "--member", "n1=127.0.0.1:7101", "--peer", "127.0.0.1:0",
-                            "--control", "127.0.0.1:0", "--data", at("flags"), "--log-format",
-                            "json"},
+                            "--control", "127.0.0.1:0", "--data", at("flags"), "--state-dir",
+                            at("state"), "--log-format", "json"},
                            at("log1"));
     ASSERT_TRUE(real::cluster::testing::eventually([&] {
         return flags.output().find("\"what\":\"serving\"") != std::string::npos;
@@ -73,6 +73,106 @@ TEST_F(NodeSettings, OptionsOverrideTheFile)
         return both.output().find("cluster=other") != std::string::npos;
     })) << both.output();
     EXPECT_TRUE(std::filesystem::is_directory(at("both")));
+}
+
+/// One node, which only flags configure.
+class NodeFlags : public NodeSettings
+{
+protected:
+    [[nodiscard]] std::vector<std::string> flags(const std::vector<std::string>& more = {}) const
+    {
+        std::vector<std::string> words{"--protocol", "raft",        "--set",    "nodes=1",
+                                       "--id",       "n1",          "--member", "n1=127.0.0.1:7101",
+                                       "--peer",     "127.0.0.1:0", "--data",   at("volume/n1")};
+        words.insert(words.end(), more.begin(), more.end());
+        return words;
+    }
+
+    /// Starts the node, stops it when it serves, and returns its output.
+    std::string serve(std::vector<std::string> words)
+    {
+        words.insert(words.begin(), LIGHTCONE_NODE_PATH);
+        testing::Process node(words, at("served" + std::to_string(++m_starts)));
+        EXPECT_TRUE(real::cluster::testing::eventually([&] {
+            return node.output().contains("serving");
+        })) << node.output();
+        node.send(SIGTERM);
+        EXPECT_TRUE(node.wait());
+        return node.output();
+    }
+
+private:
+    int m_starts = 0;
+};
+
+TEST_F(NodeFlags, WithoutDataANodeMustRecordItsFirstStart)
+{
+    put("file", "");
+    expectComplaint(flags(), "--state-dir");
+    for (const auto* useless : {"file/state", "volume/n1", "volume/n1/state/"}) {
+        expectComplaint(flags({"--state-dir", at(useless)}), "--state-dir");
+    }
+    EXPECT_FALSE(std::filesystem::exists(at("volume")));
+
+    const auto recording = flags({"--state-dir", at("state")});
+    serve(recording);
+    EXPECT_THAT(serve(flags()), HasSubstr("boot=2"));
+    std::filesystem::rename(at("volume"), at("unmounted"));
+    expectComplaint(flags(), "--state-dir");
+    expectComplaint(recording, "lightcone-node reset");
+    EXPECT_FALSE(std::filesystem::exists(at("volume")));
+
+    auto reset = flags({"--yes"});
+    reset.insert(reset.begin(), "reset");
+    EXPECT_EQ(run(reset).status, 0);
+    EXPECT_THAT(serve(flags()), HasSubstr("boot=1"));
+}
+
+TEST_F(NodeFlags, TwoClustersCanShareTheirStateDirectory)
+{
+    for (const auto* cluster : {"a", "b"}) {
+        serve(flags({"--state-dir", at("state"), "--cluster", cluster}));
+        std::filesystem::remove_all(at("volume"));
+    }
+    for (const auto* cluster : {"a", "b"}) {
+        expectComplaint(flags({"--state-dir", at("state"), "--cluster", cluster}),
+                        "lightcone-node reset");
+    }
+}
+
+TEST_F(NodeFlags, AConfigurationInTheDataDirectoryNeedsNoStateDirectory)
+{
+    put("own/node.toml", file("data = \".\"", "data = \"data\""));
+    EXPECT_THAT(serve({"--config", at("own/node.toml")}), ::testing::Not(HasSubstr("--state-dir")));
+}
+
+TEST_F(NodeFlags, RetiredParametersAreDroppedWithOneNotice)
+{
+    put("node.toml", file("nodes = 1\nrelease = \"0.5\"", "nodes = 1"));
+    const std::vector<std::string> words{"--config", at("node.toml"), "--set",
+                                         "checksNewMajority=false"};
+    auto inspect = words;
+    inspect.insert(inspect.begin(), "inspect");
+    const auto served = serve(words);
+    const auto inspected = run(inspect);
+    EXPECT_EQ(inspected.status, 0);
+    for (const auto& output : {served, inspected.output}) {
+        EXPECT_THAT(output, HasSubstr("release, checksNewMajority"));
+        EXPECT_EQ(output.find("checksNewMajority"), output.rfind("checksNewMajority"));
+    }
+    expectComplaint({"--config", at("node.toml"), "--set", "countsOnce=true"}, "countsOnce");
+}
+
+TEST_F(NodeFlags, ASnapshotIsPrivate)
+{
+    serve(flags({"--state-dir", at("state")}));
+    auto words = flags({"--yes", "--output", at("keys.snapshot")});
+    words.insert(words.begin(), "snapshot");
+    const auto outcome = run(words);
+    ASSERT_EQ(outcome.status, 0) << outcome.output;
+    using std::filesystem::perms;
+    EXPECT_EQ(std::filesystem::status(at("keys.snapshot")).permissions(),
+              perms::owner_read | perms::owner_write);
 }
 
 TEST_F(NodeSettings, FileErrorsHaveLineAndColumn)

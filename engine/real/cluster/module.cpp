@@ -1,6 +1,6 @@
 #include "engine/real/cluster/module.h"
 
-#include "engine/real/cluster/recorder/flight_file.h"
+#include "engine/real/cluster/recorder/flight_reader.h"
 
 extern "C" const void* lightconeModule()
 {

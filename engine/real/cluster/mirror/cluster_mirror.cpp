@@ -4,7 +4,6 @@
 #include "engine/core/hash.h"
 #include "engine/describe/described.h"
 #include "engine/real/cluster/mirror/run_clock.h"
-#include "engine/real/cluster/released.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
@@ -23,6 +22,18 @@ using trace::Event;
 using trace::Kind;
 using trace::Life;
 
+Result<std::unique_ptr<node::Node>> decodeNode(const node::Protocol& protocol, NodeId self,
+                                               const node::SetupPtr& setup, BytesView state)
+{
+    auto node = protocol.makeNode(self, setup);
+    const auto object = node->object();
+    if (auto wrong =
+            describe::decodeWhole(state, *object.layout, const_cast<void*>(object.address))) {
+        return std::move(*wrong);
+    }
+    return node;
+}
+
 ClusterMirror::ClusterMirror(scenario::parser::PlanPtr plan)
     : m_plan(std::move(plan))
     , m_monitor(*m_plan->protocol, m_plan->setup)
@@ -31,7 +42,6 @@ ClusterMirror::ClusterMirror(scenario::parser::PlanPtr plan)
     for (const auto& member : m_plan->setup->members) {
         Member made;
         made.id = member.id;
-        made.setup = m_plan->setup;
         made.disk = sim::CopyOnWrite<node::Disk>(m_plan->protocol->makeDisk());
         m_sights.push_back({member.id, false, nullptr, made.disk.get()});
         m_members.push_back(std::move(made));
@@ -248,7 +258,7 @@ Result<void> ClusterMirror::restore(Member& member, const cluster::Checkpoint& c
         sight.disk = member.disk.get();
     }
     if (m_lender == nullptr && !checkpoint.state.empty()) {
-        auto node = cluster::decodeNode(protocol, member.id, member.setup, checkpoint.state);
+        auto node = decodeNode(protocol, member.id, m_plan->setup, checkpoint.state);
         if (!node) {
             return wrong(node.error());
         }

@@ -36,6 +36,10 @@
 
 namespace lightcone::real::cluster::mirror {
 
+/// Creates a node from the state that node::Node::encode() of this build wrote.
+Result<std::unique_ptr<node::Node>> decodeNode(const node::Protocol&, NodeId, const node::SetupPtr&,
+                                               BytesView state);
+
 /// Replays a live cluster in the explorer. Each node's state machine executes the steps of its
 /// input log again, and the effects become the run's events. A copy of the mirror serves as a
 /// keyframe. The same inputs always give the same events, whether or not the events are recorded.
@@ -138,7 +142,7 @@ public:
     [[nodiscard]] Input partStartWithStates() const;
 
     /// Returns the inputs that must follow the first input of a part. They carry over silent and
-    /// removed nodes, node settings, ongoing symptoms, and the deadlines of requests.
+    /// removed nodes, ongoing symptoms, and the deadlines of requests.
     [[nodiscard]] std::vector<Input> carriedOverInputs() const;
 
 private:
@@ -203,8 +207,6 @@ private:
         sim::ClockCondition clock{}; ///< injected clock faults
         sim::DiskCondition diskCondition{};
         std::optional<std::string> whyUnreachable{};
-        node::SetupPtr setup{};
-        std::string settings{}; ///< the settings in which `setup` differs from the plan
         bool isNewProcess = false; ///< true until the new process boots or joins
         /// Actions that the explorer has sent and the node has not reported yet.
         std::vector<std::string> ownActs{};
@@ -274,7 +276,6 @@ private:
 
     // What the explorer knows beyond the input logs: hints.cpp
     void applyInput(Member&, const NodeHint&, trace::EventSink*);
-    Result<void> applySettings(Member&, const std::string& settings);
 
     // Members that are not seen or were removed: membership.cpp
     enum class Visibility : std::uint8_t {

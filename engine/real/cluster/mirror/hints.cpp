@@ -1,6 +1,5 @@
 #include "engine/real/cluster/mirror/hints.h"
 
-#include "engine/describe/text.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/real/cluster/mirror/cluster_mirror.h"
 
@@ -11,8 +10,8 @@ namespace lightcone::real::cluster::mirror {
 
 namespace {
 
-constexpr std::array<std::string_view, 6> hintKindNames{
-    "settings:", "process:", "earlier:", "own:", "removed:", "timeouts:"};
+constexpr std::array<std::string_view, 5> hintKindNames{
+    "process:", "earlier:", "own:", "removed:", "timeouts:"};
 
 } // namespace
 
@@ -35,11 +34,6 @@ std::optional<NodeHint> NodeHint::fromInput(const Input& input)
 void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::EventSink* sink)
 {
     switch (hint.kind) {
-    case NodeHint::Kind::Settings:
-        if (const auto done = applySettings(member, hint.text); !done) {
-            recordGap(member, "its settings cannot be used: " + done.error().message, sink);
-        }
-        return;
     case NodeHint::Kind::NewProcess:
         member.isNewProcess = true;
         return;
@@ -64,27 +58,6 @@ void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::Even
         }
         return;
     }
-}
-
-Result<void> ClusterMirror::applySettings(Member& member, const std::string& settings)
-{
-    const auto& protocol = *m_plan->protocol;
-    const auto parameters = describe::parseFields(m_plan->setup->parameters, settings);
-    const auto setup = parameters ? protocol.setup(*parameters) : parameters.error();
-    if (!setup || (*setup)->ids() != m_plan->setup->ids()) {
-        return setup ? fail("they give other members") : setup.error();
-    }
-    member.settings = settings;
-    member.setup = *setup;
-    if (member.node) {
-        auto node = protocol.reseat(member.id, member.setup, *member.node);
-        if (!node) {
-            return node.error();
-        }
-        member.node = sim::CopyOnWrite<node::Node>(std::move(*node));
-        m_sights[slotOf(member.id)].node = member.node.get();
-    }
-    return {};
 }
 
 bool ClusterMirror::isNewFault(const std::string& line) const

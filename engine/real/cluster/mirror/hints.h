@@ -7,21 +7,18 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// Information that the explorer has about a node beyond the node's input log. A flight recording
-/// stores a hint as a Remarked input with a node, because a new kind of input would make older
-/// recordings unreadable.
+/// Information that the explorer has about a node beyond the node's input log. The mirror gets a
+/// hint as a Remarked input with a node.
 struct NodeHint
 {
     enum class Kind : std::uint8_t {
-        /// `text` has the settings for replaying the node, where they differ from the run's.
-        Settings,
         NewProcess, ///< the node's next checkpoint comes from another process
         EarlierAct, ///< `text` is the line of an action that preceded the node's checkpoint
         OwnAct, ///< `text` is the line of a fault that the explorer has sent to the node
         Removed, ///< the node's peers report that an operator has removed the node
         Timeouts, ///< `text` has the deadlines of PartBegan::requests; the node is arbitrary
     };
-    Kind kind = Kind::Settings;
+    Kind kind = Kind::NewProcess;
     std::string text{};
 
     [[nodiscard]] Remarked toRemark() const;

@@ -137,6 +137,15 @@ struct Input
 };
 BOOST_DESCRIBE_STRUCT(Input, (), (node, at, offset, past, untold, what, began))
 
+/// Returns the request in an entry of any kind that has one, and nullptr for other entries.
+inline const RequestReceived* requestIn(const cluster::Input& input)
+{
+    const auto* declined = std::get_if<RequestDeclined>(&input);
+    const auto* timed =
+        declined != nullptr ? &declined->request : std::get_if<TimedRequest>(&input);
+    return timed != nullptr ? &timed->input : std::get_if<RequestReceived>(&input);
+}
+
 /// Returns the size of the complete states and disks that the input carries, or 0 if it carries
 /// none.
 inline std::size_t stateBytesIn(const Input& input)

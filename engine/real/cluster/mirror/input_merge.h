@@ -65,7 +65,7 @@ public:
     void recordActivity(NodeId, Duration now);
 
     // The state of a node's connection
-    void onConnected(NodeId, Duration now, bool recordsStandstills = false);
+    void onConnected(NodeId, Duration now);
     void onDisconnected(NodeId, std::string why, Duration now);
     void stopWaitingFor(NodeId); ///< stops waiting for the node's first connection
 
@@ -155,7 +155,6 @@ private:
         std::uint64_t awaited = 0; ///< the newest incarnation that the merge no longer waits for
 
         NodeClock::EntryTime reached{}; ///< `known` on the cluster's clock
-        bool recordsStandstills = false;
         bool hasEnded = false;
         /// True if the next entry does not continue the entries before the absence.
         bool hasGap = false;

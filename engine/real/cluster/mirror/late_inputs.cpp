@@ -42,7 +42,7 @@ bool isUndated(const InputContent& what)
 
 } // namespace
 
-void InputMerge::onConnected(NodeId node, Duration now, bool recordsStandstills)
+void InputMerge::onConnected(NodeId node, Duration now)
 {
     if (auto* log = find(node)) {
         log->expected = false;
@@ -50,7 +50,6 @@ void InputMerge::onConnected(NodeId node, Duration now, bool recordsStandstills)
         log->live = false;
         log->silent = log->silent && !log->lost;
         log->lost = false;
-        log->recordsStandstills = recordsStandstills;
         expectReturn(*log, now);
     }
 }
@@ -117,22 +116,12 @@ void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
                         const NodeClock::EntryTime& entryTime, Duration now)
 {
     const bool hasGap = std::exchange(log.hasGap, false);
-    const bool mayHaveStopped = !log.recordsStandstills
-        && Duration(entryTime.corrected() - log.reached.corrected()) >= trace::silentAfter;
     if (!std::exchange(log.resumes, false)) {
-        if (log.fillsUntil && mayHaveStopped) {
-            const std::string why(trace::silenceReason);
-            appendObserverInput(log, now, ReachabilityChanged{false, why});
-            for (const auto& text : {why, std::string(trace::heardLatePrefix) + why}) {
-                log.items.push_back(
-                    {time, now, !log.live, ReachabilityChanged{true, text}, entryTime});
-            }
-        }
         log.reached = entryTime;
         return;
     }
     const auto why = std::exchange(log.whyAbsent, std::nullopt);
-    if (why && !hasGap && !mayHaveStopped) {
+    if (why && !hasGap) {
         appendObserverInput(log, now,
                             ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
         log.fillsUntil = now;

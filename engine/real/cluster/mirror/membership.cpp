@@ -42,7 +42,6 @@ void ClusterMirror::remove(Member& member, trace::EventSink* sink)
     }
     Member gone;
     gone.id = member.id;
-    gone.setup = m_plan->setup;
     gone.disk = sim::CopyOnWrite<node::Disk>(m_plan->protocol->makeDisk());
     gone.isRemoved = true;
     gone.anchor = recordNote(member.id, {}, std::string(trace::removalNote), sink);

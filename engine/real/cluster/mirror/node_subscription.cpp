@@ -12,7 +12,7 @@ cluster::Watch NodeSubscription::onConnected(Duration now, const cluster::Welcom
     m_boot = welcome.belongs.boot;
     m_checkpointBytes.clear();
     m_offset = {};
-    m_merge->onConnected(m_node, now, true);
+    m_merge->onConnected(m_node, now);
     if (!m_position) {
         return {m_first, 0, 0};
     }

@@ -111,12 +111,6 @@ std::vector<Input> ClusterMirror::carriedOverInputs() const
                               .at = inputTime(),
                               .what = NodeHint{NodeHint::Kind::Removed}.toRemark()});
         }
-        if (!member.settings.empty()) {
-            auto& input = inputs.emplace_back();
-            input.node = member.id;
-            input.at = inputTime();
-            input.what = NodeHint{NodeHint::Kind::Settings, member.settings}.toRemark();
-        }
         if (member.whyUnreachable && member.life != Life::Crashed) {
             auto& input = inputs.emplace_back();
             input.node = member.id;

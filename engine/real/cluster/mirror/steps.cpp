@@ -64,7 +64,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
     member.anchor = event;
     member.life = Life::Up;
     member.disk = sim::CopyOnWrite<node::Disk>(std::move(*disk));
-    member.node = sim::CopyOnWrite<node::Node>(m_plan->protocol->makeNode(member.id, member.setup));
+    member.node =
+        sim::CopyOnWrite<node::Node>(m_plan->protocol->makeNode(member.id, m_plan->setup));
     auto& sight = m_sights[slotOf(member.id)];
     sight.disk = member.disk.get();
     sight.up = true;

@@ -1,9 +1,7 @@
 #pragma once
 
-#include "engine/core/progress.h"
 #include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/storage/filesystem.h"
-#include "engine/session/runner/recording.h"
 
 #include <filesystem>
 #include <memory>
@@ -60,11 +58,5 @@ private:
     std::uint64_t m_size = 0;
     std::shared_ptr<Transcriber> m_transcriber;
 };
-
-/// Opens one part of a flight recording, and reads it up to the first damage. If this build takes
-/// the same steps as the recording build, the previous part is included too, because the last part
-/// may be very short. A part from release 0.2 has only inputs, and is read up to the first step
-/// that this build executes differently.
-Result<session::Recording> openFlight(const std::filesystem::path&, const Progress& = {});
 
 } // namespace lightcone::real::cluster

@@ -1,3 +1,4 @@
+#include "engine/real/cluster/recorder/flight_reader.h"
 #include "engine/render/drawing/absence.h"
 #include "engine/session/watching/flight_folder.h"
 #include "engine/trace/hash.h"

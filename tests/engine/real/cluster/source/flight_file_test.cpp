@@ -1,9 +1,10 @@
 #include "engine/analysis/query/moment.h"
 #include "engine/core/output_file.h"
 #include "engine/node/catalog.h"
+#include "engine/real/cluster/recorder/flight_head.h"
 #include "engine/real/cluster/recorder/live_record.h"
-#include "engine/real/cluster/released.h"
 #include "engine/session/watching/flight_recordings.h"
+#include "engine/trace/event_text.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
@@ -12,25 +13,88 @@
 
 #include <gmock/gmock.h>
 
+#include <cstdlib>
 #include <sstream>
 
 namespace lightcone::session {
 
-/// The first block of a flight recording.
-struct StoredFlightHead
-{
-    std::uint64_t inputShape = 0;
-    std::string protocol{};
-    std::uint64_t shapes = 0;
-    Bytes parameters{};
-    bool continues = false;
-};
-BOOST_DESCRIBE_STRUCT(StoredFlightHead, (), (inputShape, protocol, shapes, parameters, continues))
-
 namespace {
 
 using namespace std::chrono_literals;
+using real::cluster::FlightHead;
 using testing::HasSubstr;
+
+/// Returns a recording with its head, all its inputs, and its first `stored` other blocks.
+Bytes flightWith(BytesView file, std::size_t stored,
+                 const std::function<void(FlightHead&)>& change = {})
+{
+    namespace formats = trace::formats;
+    Bytes out(file.substr(0, 8));
+    for (std::size_t at = 8, others = 0; at < file.size();) {
+        const auto header = formats::readHeader(file.substr(at)).value();
+        const auto block = file.substr(at, formats::blockHeaderSize + header.storedSize);
+        const bool holdsInputs = header.kind == formats::BlockKind::Events && header.count == 0;
+        if (at == 8 && change) {
+            auto head =
+                FlightHead::decode({header, 0, block.substr(formats::blockHeaderSize)}).value();
+            change(head);
+            out += head.encode();
+        } else if (at == 8 || holdsInputs || others++ < stored) {
+            out += block;
+        }
+        at += block.size();
+    }
+    return out;
+}
+
+/// Returns the last event before the listed inputs.
+EventId lastStepOf(const trace::Trace& trace)
+{
+    auto last = trace.size();
+    while (last > 0 && trace::textOf(trace[EventId(last)]).starts_with("recorded input: ")) {
+        --last;
+    }
+    return EventId(last == trace.size() ? last : last - trace.about().members.size());
+}
+
+/// Counts the timers, syncs and arrivals at nodes, whether as events or as listed inputs.
+std::array<std::size_t, 3> inputsIn(const trace::Trace& trace)
+{
+    std::array<std::size_t, 3> counts{};
+    const auto lastStep = lastStepOf(trace);
+    trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId id, const auto& event) {
+        const auto text = id > lastStep ? trace::textOf(event) : "";
+        counts[0] += event.kind == trace::Kind::Timer || text.contains("TimerFired") ? 1U : 0U;
+        counts[1] += event.kind == trace::Kind::Sync || text.contains("WritesSynced") ? 1U : 0U;
+        const bool arrives = event.kind == trace::Kind::Deliver && !isClient(event.node);
+        counts[2] += arrives || text.contains(" → ") ? 1U : 0U;
+    });
+    return counts;
+}
+
+/// Expects that the steps of `part` begin `whole`, apart from the wording of notes.
+void expectBeginningOf(const trace::Trace& whole, const trace::Trace& part)
+{
+    const auto last = lastStepOf(part);
+    ASSERT_LE(last.value, whole.size());
+    trace::forEach(part, EventId(1), last, [&](EventId id, const trace::Event& event) {
+        const auto& same = whole[id];
+        ASSERT_TRUE(event.kind == same.kind && event.at == same.at && event.node == same.node
+                    && event.peer == same.peer && event.cause == same.cause)
+            << id.value;
+    });
+}
+
+/// Returns the type with one field renamed at any depth, as if a later build had replaced it.
+describe::ShapePtr withoutField(const describe::ShapePtr& shape, std::string_view name)
+{
+    auto changed = std::make_shared<describe::Shape>(*shape);
+    for (auto& field : changed->fields) {
+        field.name = field.name == name ? "former" : field.name;
+        field.shape = withoutField(field.shape, name);
+    }
+    return changed;
+}
 
 class FlightOfAnotherBuild : public real::cluster::mirror::WatchedRaft
 {
@@ -64,55 +128,32 @@ protected:
     }
 
     /// Changes the heads of all parts, and returns the last part.
-    std::string rewrite(const std::function<void(StoredFlightHead&)>& change, bool onlyInputs)
+    std::string rewrite(const std::function<void(FlightHead&)>& change,
+                        std::size_t stored = SIZE_MAX)
     {
-        namespace formats = trace::formats;
         const auto entries = listFlightRecordings(settings.folder);
         for (const auto& entry : entries) {
             const auto bytes = real::cluster::posixFilesystem().read(entry.path).value();
-            auto out = bytes.substr(0, 8);
-            for (std::size_t at = 8; at < bytes.size();) {
-                const auto header = formats::readHeader(BytesView(bytes).substr(at)).value();
-                const auto block = bytes.substr(at, formats::blockHeaderSize + header.storedSize);
-                if (at == 8) {
-                    const auto stored = BytesView(block).substr(formats::blockHeaderSize);
-                    const auto raw = formats::unpack({header, 0, stored}).value();
-                    auto head = describe::fromBytes<StoredFlightHead>(raw).value();
-                    change(head);
-                    out += formats::makeBlock(header.kind, {}, 0, describe::toBytes(head));
-                } else if (!onlyInputs
-                           || (header.kind == formats::BlockKind::Events && header.count == 0)) {
-                    out += block;
-                }
-                at += block.size();
-            }
-            EXPECT_TRUE(writeFile(entry.path, out));
+            EXPECT_TRUE(writeFile(entry.path, flightWith(bytes, stored, change)));
         }
         return std::ranges::max(entries, {}, &FlightRecordingFile::path).path;
     }
 
-    /// As release 0.2 would have recorded these inputs for Raft or Paxos with these settings.
-    Recording openAsReleased(const std::string& line)
+    /// Opens the recording as if a build with other steps had made it with these settings.
+    Recording openAs(const std::string& line, std::size_t stored)
     {
         record.reset();
-        const auto path = rewrite(
-            [&](StoredFlightHead& head) {
-                auto card = planFor(head.protocol)->protocol->card();
-                auto state = std::make_shared<describe::Shape>(*card.state);
-                state->fields.resize(state->fieldIndex("feeds").value());
-                card.state = state;
-                card.behaviour = head.protocol == "raft" ? 6 : 7;
-                head.shapes = real::cluster::watchedShapes(card);
-                head.parameters.clear();
-                describe::encode(planFor(line)->setup->parameters, head.parameters);
-            },
-            true);
-        return openRecording(path).value();
+        const auto change = [&](FlightHead& head) {
+            const auto other = planFor(line);
+            head = FlightHead::of(*other->protocol, *other->setup, head.continues);
+            changeSteps(head);
+        };
+        return openRecording(rewrite(change, stored)).value();
     }
 
     void expectTheBeginningOfTheRun(const Recording& opened) const
     {
-        const EventId last(opened.trace->size());
+        const auto last = lastStepOf(*opened.trace);
         EXPECT_FALSE(trace::firstDifference(*opened.trace, last, *watcher->trace, last));
     }
 
@@ -133,7 +174,8 @@ protected:
         expectTheLastStates(opened);
     }
 
-    static void forgetProtocol(StoredFlightHead& head) { head.protocol = "gone"; }
+    static void forgetProtocol(FlightHead& head) { head.protocol = "gone"; }
+    static void changeSteps(FlightHead& head) { ++head.behaviour; }
 
     real::cluster::testing::TemporaryDirectory directory;
     WatchSettings settings{.folder = directory.path / "flights"};
@@ -148,7 +190,7 @@ TEST_F(FlightOfAnotherBuild, OpensWithoutTheCodeOfItsProtocol)
         SCOPED_TRACE(line);
         fly(line);
         record.reset();
-        expectTheWholeRun(openRecording(rewrite(forgetProtocol, false)).value());
+        expectTheWholeRun(openRecording(rewrite(forgetProtocol)).value());
     }
 }
 
@@ -156,8 +198,8 @@ TEST_F(FlightOfAnotherBuild, HasTheSameStatesAsItsInputsGiveAtEachEvent)
 {
     fly("raft nodes=3");
     record.reset();
-    const auto stored = openRecording(rewrite([](auto& head) { ++head.shapes; }, false)).value();
-    const auto repeated = openRecording(rewrite([](auto& head) { --head.shapes; }, true)).value();
+    const auto stored = openRecording(rewrite(changeSteps)).value();
+    const auto repeated = openRecording(rewrite(changeSteps, 0)).value();
     for (std::uint64_t number = 1; number <= repeated.trace->size(); number += 41) {
         const auto ours = stored.states->at(EventId(number));
         const auto theirs = repeated.states->at(EventId(number));
@@ -172,7 +214,7 @@ TEST_F(FlightOfAnotherBuild, ALaterPartOpensWithoutTheCodeToo)
     settings.eventsPerPart = 1000;
     fly("raft nodes=3");
     record.reset();
-    const auto path = rewrite([](auto& head) { ++head.inputShape; }, false);
+    const auto path = rewrite(changeSteps);
     const auto opened = openRecording(path).value();
     EXPECT_THAT(notesOf(*opened.trace), HasSubstr("a later part of a run"));
     expectTheLastStates(opened);
@@ -183,8 +225,8 @@ TEST_F(FlightOfAnotherBuild, KeepsItsEventsInACrash)
     fly("raft nodes=3");
     record->flush({});
     record->flush({});
-    const auto opened = openRecording(rewrite(forgetProtocol, false)).value();
-    EXPECT_THAT(opened.damage.value(), HasSubstr("The file is incomplete"));
+    const auto opened = openRecording(rewrite(forgetProtocol)).value();
+    EXPECT_THAT(opened.damage.value(), HasSubstr("states after event"));
     EXPECT_EQ(opened.trace->size(), watcher->trace->size());
     expectTheBeginningOfTheRun(opened);
 }
@@ -237,10 +279,10 @@ protected:
         }
         ASSERT_GT(world.largestState(), std::size_t{2} << 20);
         ASSERT_TRUE(file.value().finish());
-        repeated = openRecording(rewrite([](auto&) {}, false)).value();
+        repeated = openRecording(rewrite({})).value();
         ASSERT_TRUE(std::dynamic_pointer_cast<const real::cluster::mirror::MirroredStates>(
             repeated.states));
-        stored = openRecording(rewrite(forgetProtocol, false)).value();
+        stored = openRecording(rewrite(forgetProtocol)).value();
         last = EventId(repeated.trace->size());
         EXPECT_FALSE(trace::firstDifference(*stored.trace, EventId(stored.trace->size()),
                                             *repeated.trace, last));
@@ -315,7 +357,7 @@ TEST_F(LargeFlight, APartBeyondTheLimitIsCompletedWhileTheNextOneGrows)
         record->flush({});
     }
     record.reset();
-    rewrite(forgetProtocol, false);
+    rewrite(forgetProtocol);
     const auto parts = listFlightRecordings(settings.folder);
     EXPECT_EQ(parts.size(), 2U);
     for (const auto& part : parts) {
@@ -357,61 +399,171 @@ TEST_F(LargeFlight, HasItsStatesOnceSoThatDamageThereCostsAllOfThem)
     EXPECT_FALSE(opened.states);
 }
 
-TEST_F(FlightOfAnotherBuild, OfTheReleaseOpensWhole)
+TEST_F(FlightOfAnotherBuild, IsPrivate)
 {
-    const auto opened =
-        openRecording(LIGHTCONE_SOURCE_DIR "/tests/engine/real/cluster/source/release_0.2.flight")
-            .value();
-    EXPECT_EQ(opened.damage, std::nullopt);
-    EXPECT_EQ(opened.trace->size(), 990U);
-    EXPECT_TRUE(eventsOf(*opened.trace, trace::Kind::Gap).empty());
-}
-
-TEST_F(FlightOfAnotherBuild, OfRelease06IsRepeated)
-{
-    fly("raft nodes=3 release=0.6");
+    fly("raft nodes=3");
     record.reset();
-    const auto asReleased = [](StoredFlightHead& head) {
-        head.inputShape = 0xE66E0F191D47B25D;
-        head.shapes = 0xAD1F379BA4856231;
-    };
-    expectTheWholeRun(openRecording(rewrite(asReleased, true)).value());
+    const auto path = listFlightRecordings(settings.folder).at(0).path;
+    using std::filesystem::perms;
+    for (const auto& each : {path, path.parent_path()}) {
+        EXPECT_EQ(std::filesystem::status(each).permissions() & ~perms::owner_all, perms::none);
+    }
 }
 
-TEST_F(FlightOfAnotherBuild, OfTheReleaseIsRepeatedWithItsStep)
-{
-    fly("raft nodes=3 readMode=lease mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0");
-    expectTheWholeRun(openAsReleased("raft nodes=3 readMode=lease"));
-}
-
-TEST_F(FlightOfAnotherBuild, OfTheReleaseOpensWholeIfNoStepDiffers)
+TEST_F(FlightOfAnotherBuild, WithOnlyInputsOpensWholeIfNoStepDiffers)
 {
     for (const auto* line :
          {"paxos mode=multi reads=lease", "raft nodes=3 readMode=lease mistake=forgetsVote"}) {
         SCOPED_TRACE(line);
-        fly(line + std::string(" catchUpWindow=0"));
-        expectTheWholeRun(openAsReleased(line));
+        fly(line);
+        expectTheWholeRun(openAs(line, 0));
     }
 }
 
-// The recorded acceptors tell every learner of a vote, and the repeated ones only the leader.
-TEST_F(FlightOfAnotherBuild, OfTheReleaseOpensUpToTheFirstDifference)
+TEST_F(FlightOfAnotherBuild, IsRepeatedAfterItsTypesAndParametersHaveChanged)
 {
-    fly("paxos mode=multi reads=lease learning=everyone catchUpWindow=0");
-    const auto opened = openAsReleased("paxos mode=multi reads=lease");
-    EXPECT_THAT(opened.damage.value(),
-                HasSubstr(fmt::format("after event {}; use release 0.2 to open the rest",
-                                      opened.trace->size())));
-    EXPECT_GE(opened.trace->size(), idle.value);
-    EXPECT_LT(opened.trace->size(), watcher->trace->size());
+    settings.eventsPerPart = 1000;
+    fly("raft nodes=3");
+    record.reset();
+    const auto stored = openRecording(rewrite(changeSteps)).value();
+    const auto changeTypes = [](FlightHead& head) {
+        auto& layout = head.layout;
+        layout.input = withoutField(layout.input, "paused");
+        layout.state = withoutField(layout.state, "handsOver");
+        layout.disk = withoutField(layout.disk, "receiving");
+        layout.message = withoutField(layout.message, "conflictTerm");
+        layout.request = withoutField(layout.request, "server");
+        layout.write = withoutField(layout.write, "keepAfter");
+        auto parameters = std::make_shared<describe::Shape>(*layout.parameters);
+        parameters->fields.insert(
+            parameters->fields.begin(),
+            {"checksNewMajority", describe::shapeOfKind(describe::ShapeKind::Bool)});
+        layout.parameters = parameters;
+        head.parameters.insert(0, 1, '\1');
+    };
+    const auto repeated = openRecording(rewrite(changeTypes, 0)).value();
+    EXPECT_EQ(trace::traceHash(*repeated.trace), trace::traceHash(*stored.trace));
+    expectTheLastStates(repeated);
+}
+
+// The recorded acceptors tell every learner of a vote, and the repeated ones only the leader.
+TEST_F(FlightOfAnotherBuild, WithOnlyInputsListsThoseAfterTheFirstDifference)
+{
+    fly("paxos mode=multi learning=everyone");
+    const auto opened = openAs("paxos mode=multi", 0);
+    const auto last = lastStepOf(*opened.trace);
+    EXPECT_THAT(opened.damage.value(), HasSubstr(fmt::format("after event {},", last.value)));
+    EXPECT_GE(last, idle);
+    EXPECT_LT(last.value, watcher->trace->size());
     expectTheBeginningOfTheRun(opened);
+    EXPECT_EQ(eventsOf(*opened.trace, trace::Kind::Gap).size(), plan->setup->members.size());
+    EXPECT_EQ(inputsIn(*opened.trace), inputsIn(*watcher->trace));
+    EXPECT_TRUE(opened.states->at(EventId(opened.trace->size())).nodes.at(0).state.exists());
+}
+
+TEST_F(FlightOfAnotherBuild, KeepsItsStoredEventsBeyondADifferenceAndListsEachLaterInputOnce)
+{
+    fly("paxos mode=multi learning=everyone");
+    record.reset();
+    const auto path = rewrite({});
+    const auto whole = real::cluster::posixFilesystem().read(path).value();
+    EventId longest;
+    for (const std::size_t stored : {1U, 6U, 12U, 24U, 36U, 48U}) {
+        SCOPED_TRACE(stored);
+        ASSERT_TRUE(writeFile(path, whole));
+        const auto opened = openAs("paxos mode=multi", stored);
+        const auto alone = openRecording(rewrite(forgetProtocol)).value();
+        EXPECT_GE(lastStepOf(*opened.trace), lastStepOf(*alone.trace));
+        for (const auto& each : {opened, alone}) {
+            expectTheBeginningOfTheRun(each);
+            EXPECT_EQ(inputsIn(*each.trace), inputsIn(*watcher->trace));
+        }
+        longest = lastStepOf(*alone.trace);
+    }
+    EXPECT_GT(longest, lastStepOf(*openAs("paxos mode=multi", 0).trace));
+}
+
+class ReleasedFlight : public testing::Test
+{
+protected:
+    static Bytes contentOf(const std::filesystem::path& path)
+    {
+        return real::cluster::posixFilesystem().read(path).value();
+    }
+
+    [[nodiscard]] Recording open(BytesView content) const
+    {
+        const auto path = directory.path / "copy.flight";
+        EXPECT_TRUE(writeFile(path, content));
+        return openRecording(path).value();
+    }
+
+    real::cluster::testing::TemporaryDirectory directory;
+};
+
+TEST_F(ReleasedFlight, Of02IsRepeatedFromItsInputs)
+{
+    const auto opened = open(
+        contentOf(LIGHTCONE_SOURCE_DIR "/tests/engine/real/cluster/source/release_0.2.flight"));
+    EXPECT_EQ(opened.damage, std::nullopt);
+    EXPECT_EQ(opened.trace->size(), 990U);
+    EXPECT_EQ(lastStepOf(*opened.trace), EventId(990));
+    EXPECT_EQ(opened.trace->about().parameters.find("catchUpWindow")->asUInt(), 0U);
+}
+
+// Each file is a later part of a run under load, so it begins with the nodes' states and disks.
+TEST_F(ReleasedFlight, Of08HasTheKeptLayoutOfItsProtocol)
+{
+    for (const std::string id : {"raft", "paxos", "replication", "partitioning", "load_balancer",
+                                 "saga", "two_phase_commit"}) {
+        SCOPED_TRACE(id);
+        const auto file =
+            contentOf(LIGHTCONE_SOURCE_DIR "/tests/data/flights/0.8/" + id + ".flight");
+        const auto stored = open(file);
+        EXPECT_EQ(stored.damage, std::nullopt);
+        const auto repeated = open(flightWith(file, 0));
+        EXPECT_EQ(repeated.damage, std::nullopt);
+        expectBeginningOf(*stored.trace, *repeated.trace);
+        EXPECT_EQ(inputsIn(*repeated.trace), inputsIn(*stored.trace));
+    }
+}
+
+TEST_F(ReleasedFlight, Of08OpensWhereverItIsTruncated)
+{
+    const auto command = fmt::format("tar -xf '{}/tests/data/released/0.8.tar.xz' -C '{}' traces",
+                                     LIGHTCONE_SOURCE_DIR, directory.path.string());
+    ASSERT_EQ(std::system(command.c_str()), 0);
+    const auto file = contentOf(directory.path / "traces/real_raft_recording.flight");
+    const auto whole = open(file);
+    ASSERT_EQ(whole.damage, std::nullopt);
+    EventId before;
+    for (const auto size : {file.size() / 4, file.size() / 2, file.size() - 3}) {
+        SCOPED_TRACE(size);
+        const auto opened = open(BytesView(file).substr(0, size));
+        EXPECT_TRUE(opened.damage);
+        expectBeginningOf(*whole.trace, *opened.trace);
+        const auto last = lastStepOf(*opened.trace);
+        EXPECT_GT(last.value, before.value);
+        before = last;
+        std::ostringstream out;
+        ASSERT_TRUE(trace::formats::saveLightcone(out, *opened.trace, last,
+                                                  {.states = opened.states.get()}));
+        const auto saved = trace::formats::readLightcone(out.str(), "").value();
+        for (const auto& states : {opened.states, saved.states}) {
+            for (const auto id : {NodeId(1), NodeId(2), NodeId(3)}) {
+                EXPECT_TRUE(*states->at(last).node(id)->state.find("log")
+                            == *whole.states->at(last).node(id)->state.find("log"));
+            }
+        }
+    }
+    EXPECT_EQ(before.value, whole.trace->size());
 }
 
 TEST_F(FlightOfAnotherBuild, WithOnlyInputsSaysWhatOpensIt)
 {
     fly("raft nodes=3");
     record.reset();
-    EXPECT_THAT(openRecording(rewrite(forgetProtocol, true)).error().message,
+    EXPECT_THAT(openRecording(rewrite(forgetProtocol, 0)).error().message,
                 HasSubstr("open it with the release that recorded it"));
 }
 

@@ -1,4 +1,5 @@
 #include "engine/core/output_file.h"
+#include "engine/real/cluster/recorder/flight_reader.h"
 #include "engine/real/cluster/recorder/live_record.h"
 #include "engine/session/saving/late_clock.h"
 #include "engine/session/watching/flight_recordings.h"

@@ -1,3 +1,4 @@
+#include "engine/real/cluster/storage/log_format.h"
 #include "engine/real/cluster/wire/link.h"
 #include "tests/engine/real/cluster/loopback.h"
 
@@ -43,6 +44,13 @@ TEST(Release, ItsDataDirectoryOpensWhole)
     EXPECT_EQ((*storage)->incarnation(), 2U);
     EXPECT_THAT(describe::toText((*storage)->disk().describe()),
                 ::testing::ContainsRegex("price.*42"));
+}
+
+TEST(Release, ItsSnapshotHasAllKeys)
+{
+    const auto file = posixFilesystem().read(recorded.parent_path() / "release_0.8.snapshot");
+    EXPECT_EQ(decodeSnapshot(file.value()).value().entries,
+              (std::map<std::string, std::string>{{"x", "3"}, {"y", "2"}}));
 }
 
 } // namespace

@@ -326,7 +326,8 @@ node::Card Replication::card()
     card.requests = requestCards();
     card.mistakes = mistakeCards();
     card.guarantees = guaranteeCards();
-    card.withoutEffect = {{"Result", "outcome=mismatch", "linearizable"}};
+    card.withoutEffect = {{"Result", "outcome=mismatch", "linearizable"},
+                          {"Sight", "outcome=mismatch", "one history"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

@@ -268,7 +268,7 @@ private:
                 continue;
             }
             const auto* other = peers().of(replica);
-            const bool isWhole = other != nullptr && other->known && other->isWhole();
+            const bool isWhole = other != nullptr && other->isWhole();
             if (other == nullptr || (!isWhole && !m_arrival.restored)) {
                 opening.waitsFor.push_back(replica);
             } else if (other->hasData() && (!latest || other->end() > end)) {

@@ -284,13 +284,13 @@ struct NewRunStories : ReportedRun
     analysis::requests::RequestTracker requests{*trace};
 };
 
-// With release=0.5 the balancer ejects busy backends, and routers retry for clients that have left.
-// Several stories below need that.
 TEST(NewRunExplanation, NamesEachBackendThatTheBalancerExcludes)
 {
-    const NewRunStories run("load_balancer release=0.5",
-                            {"cut lb1 b4", "crash b1", "heal", "restart b1"});
+    const NewRunStories run("load_balancer",
+                            {"cut lb1 b4\nrule drop Response from b2\nrule drop Response from b3",
+                             "crash b1", "heal\nunrule", "restart b1"});
     std::size_t checked = 0;
+    std::size_t swamped = 0;
     for (const auto& request : run.requests.all()) {
         if (request.outcome != analysis::requests::Outcome::Refused || request.number % 8 != 0) {
             continue;
@@ -310,27 +310,30 @@ TEST(NewRunExplanation, NamesEachBackendThatTheBalancerExcludes)
             const auto& backend = member.name;
             const auto status =
                 scope.textAt(fmt::format("backends.n{}.standing", member.id.value)).value();
-            EXPECT_THAT(text, ContainsRegex(backend + "(, b.| and b.)* " + words.at(status)));
+            if (status != "up") {
+                EXPECT_THAT(text, ContainsRegex(backend + "(, b.| and b.)* " + words.at(status)));
+            }
         }
         EXPECT_THAT(text, HasSubstr("→ a1 reports a failure to its client. Attempt"));
+        swamped += text.contains("ejected for timeouts") ? 1 : 0;
         ++checked;
     }
     EXPECT_GT(checked, 10U);
+    EXPECT_GT(swamped, 0U);
 }
 
 TEST(NewRunExplanation, ReportsQueuesThatOutlastTheirFaultsBesideTheBaselineLatency)
 {
     const NewRunStories run(
-        "load_balancer release=0.5",
+        "load_balancer",
         {"request fail 1 to b1", "pause lb1", "request fail 0 to b1", "resume lb1"});
-    EXPECT_THAT(run.textOf("c42#9"),
+    EXPECT_THAT(run.textOf("c72#8"),
                 HasSubstr("lb1 was back, but requests waited in the queue of b4; many requests had "
                           "arrived at once"));
-    const auto late = run.tell({.from = Instant(7500ms), .to = Instant(7700ms)});
+    const auto late = run.tell({.name = "c53#8"});
     EXPECT_THAT(run.text(late),
                 testing::AllOf(HasSubstr("waited in the queue of"),
-                               HasSubstr("ejected for timeouts"),
-                               HasSubstr("You paused lb1, at 2.7 s (ended at 5.8 s)"),
+                               HasSubstr("You paused lb1, at 2.7 s"),
                                Not(HasSubstr("health checks"))));
     EXPECT_LT(late.baselineLatency, 35ms);
 }
@@ -338,7 +341,7 @@ TEST(NewRunExplanation, ReportsQueuesThatOutlastTheirFaultsBesideTheBaselineLate
 TEST(NewRunExplanation, SaysThatATimedOutWriteWasExecutedIfAndOnlyIfADiskHasIt)
 {
     // The requests named below are those of the run in which all clients begin at r1.
-    const NewRunStories run("partitioning release=0.5 cpuTime=0s nodeBandwidth=unlimited",
+    const NewRunStories run("partitioning cpuTime=0s nodeBandwidth=unlimited",
                             {"crash s2", "pause r1", "restart s2", "resume r1"});
     std::set<RequestId> written;
     trace::forEach(
@@ -360,9 +363,9 @@ TEST(NewRunExplanation, SaysThatATimedOutWriteWasExecutedIfAndOnlyIfADiskHasIt)
         }
     }
     EXPECT_EQ(seen.size(), 2U);
-    EXPECT_THAT(run.textOf("c1#107"),
+    EXPECT_THAT(run.textOf("c4#17"),
                 HasSubstr("s2 dropped the request in favour of a newer write"));
-    EXPECT_THAT(run.textOf("c3#2"), HasSubstr("After the client had timed out, r1 responded"));
+    EXPECT_THAT(run.textOf("c2#63"), HasSubstr("After the client had timed out, r1 responded"));
 }
 
 TEST(RequestExplanation, DoesNotCallAWriteExecutedThatACrashHasLost)
@@ -424,9 +427,10 @@ TEST(NewRunExplanation, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
 
 TEST(NewRunExplanation, NamesEjectedBackendsBesideADrainedOne)
 {
-    const NewRunStories run("load_balancer release=0.5",
-                            {"pause b1", "request drain b2 from c240 to lb1", "resume b1", ""});
-    EXPECT_THAT(run.textOf("c4#99"),
+    const NewRunStories run("load_balancer",
+                            {"rule drop Response from b3\nrule drop Response from b4",
+                             "request drain b2 from c240 to lb1", "unrule", ""});
+    EXPECT_THAT(run.textOf("c10#38"),
                 HasSubstr("b2 had been drained, and b3 and b4 had been ejected"));
 }
 
@@ -523,33 +527,39 @@ TEST(NewRunExplanation, GroupsOnlyRefusalsWithTheSameResponse)
     }
 }
 
+/// Returns the sentence that says why the named request has failed.
+std::string failureCauseOf(const ReportedRun& run, const std::string& name)
+{
+    return formatRequest(run.tell({.name = name}), *run.trace, run.options.vocabulary).failure.text;
+}
+
+std::string balancerUnderLoad(std::string_view settings, std::string_view lines)
+{
+    return fmt::format("cluster load_balancer {} seed=1 service=logNormal spread=0.5 "
+                       "clientTimeout=1s clientPatience=1s clients=242\n"
+                       "load loop=open rate=240/s keys=64\n{}\nat 4500ms stop\n",
+                       settings, lines);
+}
+
+// b2 is in slow start when c2#47 begins, and is ejected again before the request's last attempt.
 TEST(NewRunExplanation, OmitsWhatANodeAssumedDuringAnEarlierAttempt)
 {
     const ReportedRun run(
-        "cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 clientTimeout=1s "
-        "clientPatience=1s clients=242\nload loop=open rate=240/s keys=64\n"
-        "at #4191 +663.892us crash b1\nat #7880 +1.285187ms request slow 10 from c242 to b3\n"
-        "at #16549 +356.734us restart b1\nrun 6s\n");
-    EXPECT_THAT(run.text(run.tell({.name = "c37#11"})),
-                testing::AllOf(testing::HasSubstr("had been ejected"),
-                               testing::Not(testing::HasSubstr("b4 had just recovered"))));
+        balancerUnderLoad("retryBudget=1", "at 1s crash b1\ncrash b4\nrule drop Response from b2"));
+    EXPECT_THAT(failureCauseOf(run, "c6#42"), HasSubstr("b2 had just recovered"));
+    EXPECT_THAT(failureCauseOf(run, "c2#47"),
+                testing::AllOf(HasSubstr("b2 had been ejected"), Not(HasSubstr("just recovered"))));
 }
 
 TEST(NewRunExplanation, OmitsASlowStartThatEndedWhileAQueueFilled)
 {
     const ReportedRun run(
-        R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
-        R"(clientTimeout=1s clientPatience=1s clients=242
-load loop=open rate=240/s keys=64
-at #3141 +832.612us crash b1
-at #6319 +358.498us pause b3
-at #11800 +1.651163ms restart b1
-at #14292 +1.415996ms resume b3
-at #21856 stop
-)");
-    EXPECT_THAT(run.text(run.tell({.name = "c17#23"})),
-                testing::AllOf(HasSubstr("b3 had a full queue, while b1 and b2 had been ejected"),
-                               Not(HasSubstr("just recovered"))));
+        balancerUnderLoad("queueLimit=8", "at 1s crash b1\ncrash b2\ncrash b3\nat 2s restart b3"));
+    EXPECT_THAT(
+        failureCauseOf(run, "c21#9"),
+        testing::AllOf(HasSubstr("b4 had a full queue"), HasSubstr("b3 had just recovered")));
+    EXPECT_THAT(failureCauseOf(run, "c19#14"),
+                testing::AllOf(HasSubstr("b4 had a full queue"), Not(HasSubstr("just recovered"))));
 }
 
 TEST(NewRunExplanation, StaysWithTheOrchestratorWhileItsClientTriesAPausedService)

@@ -253,9 +253,9 @@ run 2s
 
 TEST(IncidentCard, ABackupReturnsBecauseItHasCaughtUp)
 {
-    const ReportedRun run(R"(cluster replication clients=300 cpuTime=100us release=0.6
+    const ReportedRun run(R"(cluster replication clients=300 cpuTime=100us
 load loop=open rate=200/s mix=put:1
-at 2s cpu n2 slow=10ms for 6s
+at 2s disk n2 slow=400ms for 3s
 run 8s
 )");
     EXPECT_THAT(formatEpisode(std::get<episodes::Episode>(run.outline.entries.back()),
@@ -266,17 +266,16 @@ run 8s
 
 TEST(IncidentCard, ARefusalNamesTheLimitOfItsNode)
 {
-    const ReportedRun run(R"(cluster load_balancer backends=3 clients=400 cpuTime=1ms release=0.6
+    const ReportedRun run(R"(cluster load_balancer backends=3 clients=400
 load loop=open rate=100/s
-at 2s load loop=open rate=600/s
-at 5s load loop=open rate=100/s
-run 2s
+at 2s cpu lb1 slow=20ms for 3s
+run 5s
 )");
     EXPECT_THAT(firstCardOf(run, false),
                 AllOf(StartsWith("Too little capacity"),
                       HasSubstr("a1 had reached its concurrency limit")));
     const auto request =
-        episodes::explainRequest(run.recording.trace, "c15#6", run.story.last, run.story.now);
+        episodes::explainRequest(run.recording.trace, "c1#61", run.story.last, run.story.now);
     EXPECT_EQ(formatRequest(request.value(), run.trace(), {}).failure.text,
               "The cause: a1 had reached its concurrency limit.");
 }

@@ -198,9 +198,9 @@ TEST(Incidents, ImpactAfterAllRepairsIsReported)
 {
     EXPECT_THAT(
         storyOfOne("cluster load_balancer seed=1 service=logNormal spread=0.5 "
-                   "clientTimeout=1s clientPatience=1s clients=242 release=0.5\n"
-                   "load loop=open rate=240/s keys=64\nat 3.6s crash b1\nat 6.6s pause "
-                   "b3\nat 10.7s restart b1\nat 13.6s resume b3\nat 20s stop\n",
+                   "clientTimeout=1s clientPatience=1s clients=242 ejectFor=20s mostEjected=0.75\n"
+                   "load loop=open rate=240/s keys=64\nat 3.6s rule drop Response\nat 5s "
+                   "unrule\nat 12s stop\n",
                    false),
         AllOf(ContainsRegex("\n[^\n]*Requests still fail 6\\.[0-9]+ s after the last repair"),
               Not(HasSubstr("The impact ended"))));

@@ -193,7 +193,7 @@ TEST(Mitigation, AShorterOutageIsNotBoughtWithLostWrites)
 TEST(Mitigation, ARetryStormIsEnded)
 {
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
-        "cluster load_balancer release=0.5 backends=1 service=constant serviceTime=50ms "
+        "cluster load_balancer backends=1 service=constant serviceTime=50ms "
         "cancels=false retryBudget=10 clients=40 clientTimeout=2s clientPatience=2s\n"
         "load loop=open arrivals=even rate=15/s\nat 500ms pause b1\nat 900ms resume b1\nat 3s "
         "stop\n"));
@@ -202,8 +202,7 @@ TEST(Mitigation, ARetryStormIsEnded)
     EXPECT_LT(2 * helped.valueOf(ImpactMetric::Errors),
               found.baseline.scores.valueOf(ScoredMetric::Errors));
     for (const auto& each : found.tried) {
-        EXPECT_THAT(each.card.name,
-                    testing::Not(testing::AnyOf("serviceTime", "release", "mistake")));
+        EXPECT_THAT(each.card.name, testing::Not(testing::AnyOf("serviceTime", "mistake")));
     }
 }
 

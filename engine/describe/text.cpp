@@ -1,6 +1,7 @@
 #include "engine/describe/text.h"
 
 #include "engine/core/time.h"
+#include "engine/describe/generated_keys.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/utf8.h"
 #include "engine/describe/words.h"
@@ -228,6 +229,9 @@ public:
 private:
     static std::string text(const std::string& value)
     {
+        if (value.starts_with(generatedKeyPrefix)) {
+            return text(withShortKeys(value));
+        }
         const auto shown = asUtf8(utf8Prefix(value, longestBriefText));
         return value.empty() ? "\"\"" : value.size() > longestBriefText ? shown + "…" : shown;
     }

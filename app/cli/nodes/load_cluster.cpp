@@ -4,6 +4,7 @@
 #include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/analysis/history/trace_history.h"
 #include "engine/core/output_file.h"
+#include "engine/describe/generated_keys.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/words.h"
 #include "engine/language/plural.h"
@@ -71,23 +72,28 @@ LoadPlan planOf(const Options& given, const real::cluster::ClusterClient& cluste
     if (!given.has("duration") && operations == 0) {
         settings.push_back({"duration", "10s"});
     }
+    settings.push_back({"seed", seed});
+    const auto names = namesOf(cluster.welcome());
+    scenario::parser::LoadTarget target{.protocol = cluster.protocol(),
+                                        .names = names,
+                                        .keyPrefix = given.find("key-prefix"),
+                                        .mixSyntax = "--mix "};
     // Add reads to the default mix, because a history with only writes is always linearizable.
     const auto& requests = cluster.protocol().card().requests;
     const auto read = std::ranges::find(requests, true, &node::RequestCard::readOnly);
-    if (!given.has("mix") && read != requests.end() && requests.front().name == "put") {
-        settings.push_back({"mix", "put " + read->name});
+    if (read != requests.end() && requests.front().name == "put") {
+        target.defaultMix = "put " + read->name;
     }
-    settings.push_back({"seed", seed});
-    auto prefix = std::string("k");
-    if (given.has("key-prefix")) {
-        prefix = given.get<std::string>("key-prefix");
-    } else if (given.has("history")) {
+    if (given.has("history") && given.find("keys") == "written") {
+        refuse("--history: expected a number for --keys, found written");
+    }
+    if (given.has("history") && !target.keyPrefix) {
         // Use new keys, because values from an earlier load would look like writes that no client
         // made.
-        prefix = fmt::format("load{:08x}-", std::random_device{}());
+        target.keyPrefix =
+            fmt::format("{}{:08x}-", describe::generatedKeyPrefix, std::random_device{}());
     }
-    const auto names = namesOf(cluster.welcome());
-    auto plan = required(scenario::parser::liveLoadOf(settings, cluster.protocol(), names, prefix));
+    auto plan = required(scenario::parser::liveLoadOf(settings, target));
     plan.operations = operations;
     plan.warmUp = durationOf(given, "warm-up");
     if (given.has("history")) {
@@ -227,9 +233,12 @@ void addLoadOptions(Options& given)
         "warm-up", text()->default_value("0s"), "the time before the measurement starts")(
         "mix", text(),
         "the protocol's requests and their weights: \"put:1 get:3\", \"{cas x 1 2}:1\" (put and "
-        "get; otherwise its first request)")("keys", text(), "number of keys (5)")(
-        "key-prefix", text(), "key prefix (k; with --history, a random prefix)")(
-        "distribution", text(), "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
+        "get; otherwise its first request, if that changes only the load's keys)")(
+        "keys", text(), "number of keys, or written for those of the mix (5)")(
+        "key-prefix", text(),
+        "the beginning of the keys (lightcone-traffic-; with --history, followed by a random "
+        "part)")("distribution", text(),
+                 "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
         "values", text(),
         "unique: new values and amounts; written: those of the mix (new, except amounts in "
         "braces)")("length", text(), "minimum length of a value, in characters")(
@@ -279,7 +288,7 @@ int loadCluster(const Arguments& arguments)
     } else {
         print(settings, result, welcome);
     }
-    return result.done != 0 ? exitSuccess : exitFailed;
+    return result.done > result.failed ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

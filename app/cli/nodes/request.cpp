@@ -4,6 +4,7 @@
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
 #include "engine/describe/words.h"
+#include "engine/real/cluster/client/load.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/trace/duration_text.h"
@@ -38,8 +39,8 @@ std::string joined(const std::vector<std::string>& words)
     return text;
 }
 
-int print(const real::cluster::OperationResult& answered, Duration took,
-          const describe::NodeNames& names, bool asJson)
+void print(const real::cluster::OperationResult& answered, Duration took,
+           const describe::NodeNames& names, bool asJson)
 {
     const auto by = answered.by ? names.name(answered.by) : std::string();
     const auto value = answered.body ? answered.body->describe() : describe::Value();
@@ -57,7 +58,17 @@ int print(const real::cluster::OperationResult& answered, Duration took,
                       << "the request may or may not have been executed\n";
         }
     }
-    return answered.answer == node::Answer::Done ? exitSuccess : exitFailed;
+}
+
+int exitStatusOfAnswer(const real::cluster::OperationResult& answered, const node::Card& card)
+{
+    if (answered.answer != node::Answer::Done) {
+        return answered.answer == node::Answer::Unknown ? exitUndecided : exitFailed;
+    }
+    trace::RunInfo about;
+    about.card = card;
+    return answered.body && real::cluster::reportedFailure(about, *answered.body) ? exitFailed
+                                                                                  : exitSuccess;
 }
 
 } // namespace
@@ -88,7 +99,8 @@ int request(const Arguments& arguments)
 
     const auto begin = real::cluster::steadyNow();
     const auto answered = submitAndWait(context, *cluster, body, *only);
-    return print(answered, real::cluster::steadyNow() - begin, names, given.has("json"));
+    print(answered, real::cluster::steadyNow() - begin, names, given.has("json"));
+    return exitStatusOfAnswer(answered, cluster->protocol().card());
 }
 
 } // namespace lightcone::cli

@@ -1,6 +1,7 @@
 #include "engine/render/boards/board_context.h"
 
 #include "engine/analysis/requests/requests.h"
+#include "engine/describe/generated_keys.h"
 #include "engine/render/drawing/absence.h"
 #include "engine/render/topology/topology_fold.h"
 #include "engine/trace/capabilities.h"
@@ -175,6 +176,7 @@ bool BoardContext::isHighlighted(NodeId node) const
 
 void BoardContext::drawText(TextItem item, double room, const HitTarget& target)
 {
+    item.text = describe::withShortKeys(std::move(item.text));
     item = fitText(measure, std::move(item), room);
     if (!item.text.empty()) {
         drawing.add(std::move(item), target);
@@ -340,8 +342,10 @@ void BoardContext::drawCaption(const std::string& text, ColorRole color, double 
     if (!staging.shows("conclusions")) {
         return;
     }
-    auto item =
-        fitText(measure, {{0, captionBaseline()}, text, color, 12, Typeface::UiBold}, body.width);
+    auto item = fitText(
+        measure,
+        {{0, captionBaseline()}, describe::withShortKeys(text), color, 12, Typeface::UiBold},
+        body.width);
     auto box = textBounds(measure, item);
     const double last = std::max(body.x, body.x + body.width - box.width);
     constexpr double gap = 14;

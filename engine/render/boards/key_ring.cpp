@@ -1,3 +1,4 @@
+#include "engine/describe/generated_keys.h"
 #include "engine/render/boards/key_map.h"
 #include "engine/render/boards/per_node.h"
 #include "engine/render/drawing/meaning.h"
@@ -338,18 +339,20 @@ private:
                                           true},
                               target);
         m_context.drawing.assignKeys(first, "point " + key);
+        const auto name = describe::withShortKeys(key);
         if (isNamed && m_isLarge) {
             nameInside(*place,
                        {{},
-                        key,
+                        name,
                         color,
                         m_map.total <= 12 ? 13.0 : 10.5,
                         color == ColorRole::Text ? Typeface::Data : Typeface::UiBold},
                        target);
         } else if (isNamed) {
-            writeBeside(*place, keyRingWidth / 2 + (highlighted ? 7 : 4),
-                        {{}, key, ColorRole::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
-                        target);
+            writeBeside(
+                *place, keyRingWidth / 2 + (highlighted ? 7 : 4),
+                {{}, name, ColorRole::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
+                target);
         }
     }
 

@@ -1,3 +1,4 @@
+#include "engine/describe/generated_keys.h"
 #include "engine/render/boards/key_map.h"
 #include "engine/render/boards/per_node.h"
 #include "engine/render/drawing/meaning.h"
@@ -172,7 +173,7 @@ KeyChip chipOf(const BoardContext& context, const KeyMap& map, const StoredKey& 
     const bool withValue = !isNarrow && map.total <= maxKeysWithValues && key.value.size() <= 6;
     const bool settled = key.copy.isCurrent || key.copy.copyState == CopyState::Owned;
     CellStyle look{settled ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
-                   withValue ? key.name + "=" + key.value : key.name,
+                   describe::withShortKeys(withValue ? key.name + "=" + key.value : key.name),
                    key.copy.copyState == CopyState::Old ? ColorRole::Faint
                                                         : ownerColor(context.about, key.copy.node)};
     look.highlighted = key.copy.isCurrent && map.touched.contains(key.name);

@@ -108,7 +108,7 @@ private:
         return m_showsEpochs ? termColor(epoch) : ColorRole::Calm;
     }
 
-    /// Shortens a long key by cutting off its start, as in "…fic-3=213", because long keys usually
+    /// Shortens a long key by cutting off its start, as in "…der-3=213", because long keys usually
     /// differ at the end.
     static void shortenKey(std::string& entry)
     {

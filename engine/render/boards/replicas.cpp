@@ -1,3 +1,4 @@
+#include "engine/describe/generated_keys.h"
 #include "engine/language/plural.h"
 #include "engine/render/boards/replica_contents.h"
 #include "engine/trace/duration_text.h"
@@ -130,7 +131,8 @@ private:
                 break;
             }
             lines += row.lines;
-            names = std::max(names, m_context.measure.width(key, Typeface::Data, 13));
+            names = std::max(
+                names, m_context.measure.width(describe::withShortKeys(key), Typeface::Data, 13));
             m_keys.push_back(std::move(row));
         }
         m_folded = std::max(keys.size(), m_copies.maxKeyCount()) - m_keys.size();

@@ -1,3 +1,4 @@
+#include "engine/describe/generated_keys.h"
 #include "engine/describe/text.h"
 #include "engine/render/boards/transaction_summary.h"
 #include "engine/trace/duration_text.h"
@@ -342,7 +343,7 @@ private:
     [[nodiscard]] std::string folded(const std::vector<std::string>& texts, std::size_t all,
                                      Column column) const
     {
-        const auto line = fmt::format("{}", fmt::join(texts, " "));
+        const auto line = describe::withShortKeys(fmt::format("{}", fmt::join(texts, " ")));
         const bool fits = texts.size() == all
             && m_context.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
         return fits || all <= 1 ? line
@@ -354,7 +355,8 @@ private:
         const auto requested = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (requested != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed, m_vocabulary.translate("wants " + requested->key),
+                 {Style::Dashed,
+                  m_vocabulary.translate("wants " + describe::withShortKeys(requested->key)),
                   ColorRole::Cursor},
                  {}, "locks");
             drawWait(row, lane, requested->key);

@@ -1,5 +1,6 @@
 #include "engine/render/drawing/meaning.h"
 
+#include "engine/describe/generated_keys.h"
 #include "engine/describe/text.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/trace/card_rows.h"
@@ -136,7 +137,7 @@ std::string dataDisplayName(const std::string& name, const Vocabulary& vocabular
     }
     const auto& renames = stagingOf(vocabulary).phrases;
     const auto found = renames.find(name);
-    return found != renames.end() ? found->second : name;
+    return found != renames.end() ? found->second : describe::withShortKeys(name);
 }
 
 /// Returns the card's label for the command in a log entry, or nullopt if there is no such label.

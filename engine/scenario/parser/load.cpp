@@ -1,11 +1,14 @@
 #include "engine/scenario/parser/load.h"
 
 #include "engine/core/dice.h"
+#include "engine/describe/generated_keys.h"
+#include "engine/describe/naming.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/workload.h"
 
 #include <algorithm>
 #include <charconv>
+#include <fmt/format.h>
 #include <optional>
 
 namespace lightcone::scenario::parser {
@@ -43,6 +46,7 @@ struct LoadContext
     const describe::NodeNames& names;
     std::optional<std::uint32_t> clients{}; ///< the number of clients in a simulated cluster
     node::SetupPtr setup{}; ///< nullptr if unknown
+    std::string_view defaultMix{}; ///< empty: the protocol's first request
 };
 
 /// Reads the settings of one line. Errors are thrown; the caller catches them.
@@ -59,7 +63,9 @@ public:
         }
         checkConsistency();
         if (m_model.workload.mix.empty()) {
-            auto mix = plainMix(context.protocol, context.names, context.setup);
+            auto mix = context.defaultMix.empty()
+                ? plainMix(context.protocol, context.names, context.setup)
+                : parseMix(context.defaultMix, context.protocol, context.names);
             if (!mix) {
                 throw mix.error();
             }
@@ -182,13 +188,11 @@ private:
             take(sim::parseLatency(setting.value), *m_model.think);
         } else if (setting.key == "distribution") {
             take(parseKeyChoice(setting.value), workload.choice);
-        } else if (setting.key == "keys" && setting.value == "written" && m_context.clients) {
+        } else if (setting.key == "keys" && setting.value == "written") {
             workload.keys = 0;
         } else if (setting.key == "keys") {
-            workload.keys =
-                number<std::uint64_t>(setting, 1, 1'000'000'000,
-                                      std::string("a number of keys from 1 to 1000000000")
-                                          + (m_context.clients ? ", or written" : ""));
+            workload.keys = number<std::uint64_t>(
+                setting, 1, 1'000'000'000, "a number of keys from 1 to 1000000000, or written");
         } else if (setting.key == "values") {
             if (setting.value != "unique" && setting.value != "written") {
                 wrong(setting, "unique or written");
@@ -272,6 +276,50 @@ node::LoadPlan real(const LoadSettingsReader& reader, const std::string& keyPref
     return load;
 }
 
+/// Collects the keys of a request, as node::Workload finds them.
+void collectRequestKeys(const describe::Value& value, bool isKey,
+                        std::vector<describe::Value>& keys)
+{
+    using describe::ShapeKind;
+    const auto kind = value.kind();
+    if (isKey && (kind == ShapeKind::Text || kind == ShapeKind::Int || kind == ShapeKind::UInt)) {
+        keys.push_back(value);
+    }
+    const auto& children = value.children();
+    for (std::size_t i = 0; i < children.size(); ++i) {
+        const bool childIsKey = kind == ShapeKind::Record
+            ? value.shape()->fields[i].facet == describe::Facet::Key
+            : isKey && (kind != ShapeKind::Map || i % 2 == 0);
+        collectRequestKeys(children[i], childIsKey, keys);
+    }
+}
+
+/// Returns true if the request has keys, and a load can give each of them its own prefix.
+bool hasOnlyTextKeys(const describe::Value& request)
+{
+    std::vector<describe::Value> keys;
+    collectRequestKeys(request, false, keys);
+    return !keys.empty() && std::ranges::all_of(keys, [](const describe::Value& key) {
+        return key.kind() == describe::ShapeKind::Text;
+    });
+}
+
+/// Refuses a mix with a request that can change anything but the load's own keys.
+void checkKeepsToOwnKeys(const node::WorkloadPlan& workload, const LoadTarget& target)
+{
+    for (const auto& share : workload.mix) {
+        const auto& request = *std::ranges::find(target.protocol.card().requests,
+                                                 describe::enumeratorName(share.sample.name()),
+                                                 &node::RequestCard::name);
+        if (!request.readOnly && (workload.keys == 0 || !hasOnlyTextKeys(share.sample))) {
+            throw fail(fmt::format("generated '{}' requests would change this cluster's own data: "
+                                   "name the requests that you want, as in {}",
+                                   request.name,
+                                   fmt::format("{}\"{{{}}}\"", target.mixSyntax, request.sample)));
+        }
+    }
+}
+
 } // namespace
 
 Result<sim::Action> loadOf(const Load& load, const Plan& plan)
@@ -289,13 +337,18 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
     }
 }
 
-Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
-                                  const node::Protocol& protocol, const describe::NodeNames& names,
-                                  const std::string& keyPrefix, const node::SetupPtr& setup)
+Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings, const LoadTarget& target)
 {
     try {
-        const LoadContext context{protocol, names, {}, setup};
-        return real(LoadSettingsReader(context, settings), keyPrefix);
+        const LoadContext context{
+            target.protocol, target.names, {}, target.setup, target.defaultMix};
+        const LoadSettingsReader reader(context, settings);
+        if (!target.isOwn && !std::ranges::contains(settings, "mix", &Setting::key)) {
+            checkKeepsToOwnKeys(reader.model().workload, target);
+        }
+        return real(reader,
+                    target.keyPrefix.value_or(
+                        std::string(target.isOwn ? "k" : describe::generatedKeyPrefix)));
     } catch (const Error& error) {
         return fail(error.message);
     }

@@ -7,7 +7,9 @@
 #include "engine/scenario/parser/scenario.h"
 #include "engine/sim/actions.h"
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace lightcone::scenario::parser {
@@ -18,11 +20,28 @@ struct Plan;
 /// Dice to choose request kinds and keys. An error names the setting and the expected value.
 Result<sim::Action> loadOf(const Load&, const Plan&);
 
-/// Parses the settings of a load on real nodes. Without a rate, each client sends as soon as
-/// it gets a response. Text keys begin with `keyPrefix`. An error has no source position. `setup`
-/// is nullptr if the cluster's parameters are unknown, as they are to a client.
-Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
-                                  const describe::NodeNames&, const std::string& keyPrefix = "k",
-                                  const node::SetupPtr& setup = {});
+/// The real cluster that a load goes to.
+struct LoadTarget
+{
+    const node::Protocol& protocol;
+    const describe::NodeNames& names;
+    node::SetupPtr setup{}; ///< nullptr if the parameters are unknown, as they are to a client
+    /// True if this program has started the nodes, so that they hold no data of the user.
+    bool isOwn = false;
+    /// The beginning of the keys, if the caller chooses them.
+    std::optional<std::string> keyPrefix{};
+    /// The mix of a load that names no requests; empty: the protocol's first request.
+    std::string defaultMix{};
+    /// How the user names requests, for an error message.
+    std::string_view mixSyntax = "load mix=";
+};
+
+/// Parses the settings of a load on real nodes. Without a rate, each client sends as soon as it
+/// gets a response. An error has no source position.
+///
+/// Unless the nodes are this program's own, the load uses keys that begin with
+/// describe::generatedKeyPrefix, and it is refused if a request that the user did not name could
+/// change other data.
+Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const LoadTarget&);
 
 } // namespace lightcone::scenario::parser

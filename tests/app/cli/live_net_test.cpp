@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <future>
 #include <memory>
 #include <string>
 #include <thread>
@@ -17,17 +18,18 @@ namespace {
 using testing::HasSubstr;
 using testing::StartsWith;
 
-/// The program with three nodes in this process.
+/// The program with a cluster in this process: by default, three nodes of Raft.
 class LiveCliTest : public CliTest
 {
 protected:
-    LiveCliTest()
-        : cluster(std::make_unique<real::cluster::testing::Loopback>(
-            io, real::cluster::testing::Loopback::Plan{"raft", {{"nodes", "3"}}, true, {}}))
+    using ClusterPlan = real::cluster::testing::Loopback::Plan;
+
+    explicit LiveCliTest(const ClusterPlan& plan = {"raft", {{"nodes", "3"}}, true, {}})
+        : cluster(std::make_unique<real::cluster::testing::Loopback>(io, plan))
         , alive(io.get_executor())
         , runner([this] { io.run(); })
     {
-        std::string file = "cluster = \"test\"\nprotocol = \"raft\"\n";
+        std::string file = "cluster = \"test\"\nprotocol = \"" + plan.protocol + "\"\n";
         for (const auto& member : cluster->members) {
             addresses += (addresses.empty() ? "" : ",") + member.peer;
             file += "[[member]]\nname = \"" + member.name + "\"\npeer = \"" + member.peer + "\"\n";
@@ -38,6 +40,24 @@ protected:
     {
         io.stop();
         runner.join();
+    }
+
+    /// Returns the exit status of a request.
+    [[nodiscard]] int ask(const std::string& words) const
+    {
+        return cli("request " + addresses + " '" + words + "' --timeout 30s").status;
+    }
+
+    [[nodiscard]] boost::json::value replyTo(const std::string& words) const
+    {
+        return boost::json::parse(
+                   cli("request " + addresses + " '" + words + "' --timeout 30s --json").out)
+            .at("reply");
+    }
+
+    [[nodiscard]] Outcome load(const std::string& options) const
+    {
+        return cli("load " + addresses + " --clients 1 --operations 20 --timeout 30s " + options);
     }
 
     boost::asio::io_context io;
@@ -223,12 +243,12 @@ TEST_F(LiveCliTest, RedirectIsAnAnswerIfOnlyOneNodeIsAsked)
 
 TEST_F(LiveCliTest, LoadMeasuresAndItsHistoryIsLinearizable)
 {
-    const auto load = cli("load " + at("cluster.toml")
-                          + " --clients 8 --operations 600 --mix 'put:3 get:3 cas:2 delete:1'"
-                            " --keys 5 --distribution 'zipf 0.9' --length 32 --json --history "
-                          + at("history.edn"));
-    EXPECT_EQ(load.status, 0) << load.err;
-    const auto parsed = boost::json::parse(load.out);
+    const auto measured = cli("load " + at("cluster.toml")
+                              + " --clients 8 --operations 600 --mix 'put:3 get:3 cas:2 delete:1'"
+                                " --keys 5 --distribution 'zipf 0.9' --length 32 --json --history "
+                              + at("history.edn"));
+    EXPECT_EQ(measured.status, 0) << measured.err;
+    const auto parsed = boost::json::parse(measured.out);
     EXPECT_EQ(parsed.at("done").to_number<int>(), 600);
     EXPECT_EQ(parsed.at("loop"), "closed");
     const auto& latency = parsed.at("latency");
@@ -242,15 +262,113 @@ TEST_F(LiveCliTest, LoadMeasuresAndItsHistoryIsLinearizable)
     EXPECT_THAT(check.out, StartsWith("linearizable: 600 operations"));
 }
 
+TEST_F(LiveCliTest, ALoadLeavesTheUsersKeysAloneUnlessItIsToldToUseThem)
+{
+    ASSERT_EQ(ask("put k1 precious"), 0);
+    for (const auto* options : {"--keys 1", "--keys 1 --mix put", "--mix '{put k1 lost} delete'"}) {
+        EXPECT_EQ(load(options).status, 0) << options;
+        EXPECT_EQ(replyTo("get k1").at("value"), "precious") << options;
+    }
+    EXPECT_EQ(load("--keys 1 --mix put").status, 0);
+    EXPECT_EQ(replyTo("get lightcone-traffic-1").at("value"), "20");
+    expectComplaint("load " + addresses + " --keys written", "--mix \"{put x 1}\"");
+    expectComplaint("load " + addresses + " --mix put --keys written --history " + at("h.edn"),
+                    "--keys");
+    EXPECT_EQ(load("--keys 1 --mix put --key-prefix k").status, 0);
+    EXPECT_EQ(replyTo("get k1").at("value"), "20");
+}
+
+TEST_F(LiveCliTest, AFailedComparisonIsNoSuccess)
+{
+    EXPECT_EQ(ask("get x"), 0) << "a missing key is a result";
+    EXPECT_EQ(ask("cas x 1 2"), 1);
+    EXPECT_EQ(ask("cas x none 2"), 0);
+    const auto never = load("--mix cas --json");
+    EXPECT_EQ(never.status, 1);
+    EXPECT_EQ(boost::json::parse(never.out).at("done"), 20);
+    EXPECT_EQ(boost::json::parse(never.out).at("succeeded"), 0);
+    const auto once = load("--mix '{cas y none 1}' --keys 1 --json");
+    EXPECT_EQ(once.status, 0);
+    EXPECT_EQ(boost::json::parse(once.out).at("succeeded"), 1);
+}
+
+TEST_F(LiveCliTest, ARequestWithAnUnknownOutcomeIsUndecided)
+{
+    const auto answered = boost::json::parse(cli("request " + addresses + " put x 1 --json").out);
+    const std::string leader(answered.at("by").as_string());
+    std::promise<void> held;
+    boost::asio::post(io, [&] {
+        for (auto& [id, daemon] : cluster->daemons) {
+            daemon->host().injectFault(faults::network::Pause{id}, "ann", "pause").value();
+        }
+        held.set_value();
+    });
+    held.get_future().wait();
+    EXPECT_EQ(cli("request " + addresses + " put x 2 --timeout 1s --node " + leader).status, 3);
+}
+
+class LiveSessionReadsTest : public LiveCliTest
+{
+protected:
+    LiveSessionReadsTest()
+        : LiveCliTest({"replication", {{"reads", "any"}}})
+    {
+    }
+};
+
+TEST_F(LiveSessionReadsTest, AFailedComparisonIsNoSuccessEither)
+{
+    EXPECT_EQ(ask("cas x none 1"), 0);
+    EXPECT_EQ(ask("cas x none 2"), 1);
+}
+
+class LiveSagaTest : public LiveCliTest
+{
+protected:
+    LiveSagaTest()
+        : LiveCliTest({"saga"})
+    {
+    }
+};
+
+TEST_F(LiveSagaTest, ALoadSpendsTheBalanceOnlyOnRequest)
+{
+    const auto before = replyTo("get balance").at("value").as_int64();
+    expectComplaint("load " + addresses, "--mix \"{start trip {price=120}}\"");
+    EXPECT_EQ(ask("start trip {price=9000000}"), 1) << "it is compensated";
+    EXPECT_EQ(replyTo("get balance").at("value"), before);
+    EXPECT_EQ(load("--mix '{start trip {price=1}}'").status, 0);
+    EXPECT_LT(replyTo("get balance").at("value").as_int64(), before);
+}
+
+class LiveCommitTest : public LiveCliTest
+{
+protected:
+    LiveCommitTest()
+        : LiveCliTest({"two_phase_commit", {{"data", "p1: a=100; p2: b=0"}}})
+    {
+    }
+};
+
+TEST_F(LiveCommitTest, AnAbortIsNoSuccess)
+{
+    EXPECT_EQ(ask("transfer a b 1000000"), 1);
+    EXPECT_EQ(load("--mix '{transfer a b 5}'").status, 1) << "the load's own keys hold nothing";
+    EXPECT_EQ(load("").status, 0);
+    EXPECT_EQ(ask("transfer a b 100"), 0) << "a still has its whole balance";
+    EXPECT_EQ(load("--mix '{transfer b a 5}' --keys written").status, 0);
+    EXPECT_EQ(ask("transfer b a 1"), 1) << "20 transfers of 5 have emptied b";
+}
+
 TEST_F(LiveCliTest, LoadPrintsATable)
 {
-    const auto load =
+    const auto measured =
         cli("load " + addresses + " --clients 2 --loop open --rate 300/s --duration 300ms");
-    EXPECT_EQ(load.status, 0) << load.err;
-    EXPECT_THAT(load.out,
+    EXPECT_EQ(measured.status, 0) << measured.err;
+    EXPECT_THAT(measured.out,
                 StartsWith("raft on 3 nodes, cluster test: 2 clients in an open loop "
                            "at 300/s"));
-    EXPECT_THAT(load.out, HasSubstr("p99.9"));
+    EXPECT_THAT(measured.out, HasSubstr("p99.9"));
 }
 
 TEST_F(LiveCliTest, SaysWhatIsWrongWithALoad)

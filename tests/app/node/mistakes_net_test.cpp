@@ -87,7 +87,7 @@ protected:
     {
         EXPECT_EQ(type(fmt::format("lightcone-cli request {} 'put z 1' --timeout 1s", operatorFile))
                       .status,
-                  1);
+                  3);
     }
 };
 

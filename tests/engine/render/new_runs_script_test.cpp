@@ -269,8 +269,30 @@ TEST(NewRun, TheOverviewsWordsStandAtTheirTime)
 
 TEST(NewRun, ALogShowsTheEndOfALongKey)
 {
-    const FreeRun run("cluster raft\nrun 1s\nrequest put lightcone-traffic-3 213\nrun 1s\n");
-    EXPECT_THAT(allTexts(run.board()), Contains("…fic-3=213"));
+    const FreeRun run("cluster raft\nrun 1s\nrequest put customer-order-3 213\nrun 1s\n");
+    EXPECT_THAT(allTexts(run.board()), Contains("…der-3=213"));
+}
+
+TEST(NewRun, BoardsShowGeneratedKeysByAShortName)
+{
+    for (const auto& [cluster, request] :
+         std::vector<std::pair<std::string, std::string>>{{"raft", "put"},
+                                                          {"paxos", "put"},
+                                                          {"replication", "put"},
+                                                          {"replication strategy=quorum", "put"},
+                                                          {"partitioning", "put"},
+                                                          {"partitioning strategy=range", "put"},
+                                                          {"partitioning strategy=modulo", "put"},
+                                                          {"partitioning strategy=column", "put"},
+                                                          {"two_phase_commit", "write"}}) {
+        const FreeRun run(fmt::format(
+            "cluster {}\nrun 1s\nrequest {} lightcone-traffic-3 7\nrun 1s\n", cluster, request));
+        EXPECT_THAT(allTexts(run.board()), Contains(testing::HasSubstr("~3"))) << cluster;
+        for (const auto& drawing : {run.board(), run.nodes()}) {
+            EXPECT_THAT(allTexts(drawing), testing::Not(Contains(testing::HasSubstr("lightcone"))))
+                << cluster;
+        }
+    }
 }
 
 TEST(NewRun, DirtyReadsAreCountedButNotRed)

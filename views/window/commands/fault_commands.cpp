@@ -91,6 +91,10 @@ void FaultCommands::toggleTraffic()
 {
     auto& run = m_shared.run;
     auto lines = scenario::parser::trafficSwitchLines(hasTraffic());
+    // The first line names its requests, which only the user may do where the default is refused.
+    if (run.session().whyNot(lines.back())) {
+        lines.erase(lines.begin(), std::prev(lines.end()));
+    }
     if (auto own = hasTraffic() ? std::nullopt : scenario::parser::initialLoadLine(*run.trace())) {
         lines.insert(lines.begin(), std::move(*own));
     }

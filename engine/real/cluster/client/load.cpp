@@ -5,6 +5,7 @@
 #include "engine/describe/naming.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/transport/deferred_tasks.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <boost/asio/steady_timer.hpp>
 
@@ -14,6 +15,22 @@
 #include <utility>
 
 namespace lightcone::real::cluster {
+
+std::optional<std::string> reportedFailure(const trace::RunInfo& about, const node::Payload& reply)
+{
+    if (const auto row = analysis::requests::failureOf(about, reply)) {
+        return about.card.pictures.failures[*row].words;
+    }
+    for (const auto& row : about.card.withoutEffect) {
+        if (row.reply == reply.name()) {
+            const auto value = reply.describe();
+            if (trace::CardEvaluator(about, &value).holds(row.when)) {
+                return "without effect";
+            }
+        }
+    }
+    return std::nullopt;
+}
 
 double LoadResult::perSecond() const
 {
@@ -270,14 +287,13 @@ private:
     void ended(LoadOperation& operation)
     {
         operation.ended = steadyNow();
-        const auto request = requestOf(operation);
-        endWait(operation.number, request);
+        endWait(operation.number, requestOf(operation));
         --m_clients[operation.client].open;
         if (onEnded) {
             onEnded(operation);
         }
         if (operation.begun >= m_measured) {
-            count(operation, request);
+            count(operation);
         }
         if (!m_stopping && !isOpen()) {
             scheduleNext(operation.client);
@@ -325,14 +341,15 @@ private:
         return sum;
     }
 
-    void count(const LoadOperation& operation, const analysis::requests::Request& request)
+    void count(const LoadOperation& operation)
     {
-        if (request.outcome == analysis::requests::Outcome::Failed) {
-            ++m_result.failed;
-            ++m_result.failures[m_about.card.pictures.failures[request.failure].words];
-        }
         const auto& answered = operation.answered;
         if (answered.answer == node::Answer::Done) {
+            if (const auto failure =
+                    answered.body ? reportedFailure(m_about, *answered.body) : std::nullopt) {
+                ++m_result.failed;
+                ++m_result.failures[*failure];
+            }
             auto& kind = m_result.kinds[operation.body->tag()];
             const auto took = operation.ended - operation.begun;
             ++kind.done;

@@ -6,6 +6,7 @@
 #include "engine/core/time.h"
 #include "engine/node/workload.h"
 #include "engine/real/cluster/client/client.h"
+#include "engine/trace/trace.h"
 
 #include <boost/asio/any_io_executor.hpp>
 
@@ -13,12 +14,18 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace lightcone::real::cluster {
 
 using node::LoadPlan;
+
+/// Returns the name of the failure that the reply to an executed request reports, or nullopt for a
+/// success. The card of `about` decides: a reply fails if the card lists it as a failure, such as
+/// "aborted", or as having no effect, such as a failed comparison.
+std::optional<std::string> reportedFailure(const trace::RunInfo& about, const node::Payload& reply);
 
 /// One operation as the client saw it.
 struct LoadOperation
@@ -44,7 +51,7 @@ struct LoadResult
     Histogram latency{}; ///< of all operations that were Done
     std::uint64_t done = 0;
     std::uint64_t failed = 0; ///< the operations in `done` whose reply reports a failure
-    /// `failed`, split by the card's name for each failure, such as "aborted".
+    /// `failed`, split by reportedFailure().
     std::map<std::string, std::uint64_t> failures{};
     std::uint64_t refused = 0;
     std::uint64_t unknown = 0; ///< operations without a response

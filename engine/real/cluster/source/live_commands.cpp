@@ -33,10 +33,22 @@ ControlClient* LiveSource::controlClientOf(NodeId id)
 
 Result<sim::Action> CommandContext::resolve(const scenario::parser::PlannedLine& planned) const
 {
+    const auto& act = std::get<scenario::parser::Act>(planned.line.statement);
+    if (const auto* load = std::get_if<scenario::parser::Load>(&act);
+        load != nullptr && !load->stop) {
+        if (const auto traffic = trafficOf(*load); !traffic) {
+            return traffic.error();
+        }
+    }
     LiveQueryView asked;
     asked.update(world);
-    return actionOf(std::get<scenario::parser::Act>(planned.line.statement),
-                    scenario::parser::BindingContext{&plan, &asked.cluster});
+    return actionOf(act, scenario::parser::BindingContext{&plan, &asked.cluster});
+}
+
+Result<node::LoadPlan> CommandContext::trafficOf(const scenario::parser::Load& load) const
+{
+    return scenario::parser::liveLoadOf(
+        load.settings, {*plan.protocol, plan.about.names(), plan.setup, supervised});
 }
 
 Result<NodeCommand> CommandContext::commandOf(const sim::Action& action) const
@@ -121,7 +133,7 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
     }
     if (command->kind == Kind::Load) {
         const auto& load = std::get<scenario::parser::Act>(planned->line.statement);
-        setLoad(std::get<scenario::parser::Load>(load), planned->text);
+        setLoad(present, std::get<scenario::parser::Load>(load), planned->text);
         return;
     }
     if (command->kind != Kind::Fault) {
@@ -269,16 +281,13 @@ void LiveSource::performClientEffects(std::size_t index, node::Client::Effects& 
     effects.clear();
 }
 
-void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& line)
+void LiveSource::setLoad(const CommandContext& present, const scenario::parser::Load& load,
+                         const std::string& line)
 {
     if (load.stop) {
         m_traffic.end = {};
     } else {
-        // A cluster that this program did not start may have real data. So traffic uses a key
-        // prefix that does not overwrite the user's keys.
-        const auto plan = scenario::parser::liveLoadOf(
-            load.settings, *m_plan->protocol, m_plan->about.names(),
-            m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-", m_plan->setup);
+        const auto plan = present.trafficOf(load);
         if (!plan) {
             reportCommandError(line, plan.error().message);
             return;

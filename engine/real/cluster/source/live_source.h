@@ -64,6 +64,9 @@ struct CommandContext
     /// accept only names.
     [[nodiscard]] Result<sim::Action> resolve(const scenario::parser::PlannedLine&) const;
 
+    /// Returns the traffic that a `load` line starts, or why the nodes must not get that traffic.
+    [[nodiscard]] Result<node::LoadPlan> trafficOf(const scenario::parser::Load&) const;
+
     /// Converts the action into a command. The error explains why the nodes would not accept the
     /// action.
     [[nodiscard]] Result<NodeCommand> commandOf(const sim::Action&) const;
@@ -155,7 +158,7 @@ private:
     void performClientEffects(std::size_t client, node::Client::Effects&);
     [[nodiscard]] std::optional<std::size_t> idleTrafficClient();
     void recordAttemptsUntil(Instant);
-    void setLoad(const scenario::parser::Load&, const std::string& line);
+    void setLoad(const CommandContext&, const scenario::parser::Load&, const std::string& line);
     void tickClient();
     bool handleResponse(NodeId from, const NodeMessage&);
     void reportCommandError(const std::string& line, const std::string& why);

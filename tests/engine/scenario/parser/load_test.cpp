@@ -1,3 +1,4 @@
+#include "engine/describe/generated_keys.h"
 #include "engine/describe/text.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/parser/load.h"
@@ -179,7 +180,10 @@ TEST(LoadLine, ThinkingClientsAskAsOftenAsLittlesLawSays)
 Result<node::LoadPlan> liveLoad(const std::vector<Setting>& settings,
                                 std::string_view protocol = "raft")
 {
-    return liveLoadOf(settings, *node::findProtocol(protocol), describe::plainNames());
+    return liveLoadOf(settings,
+                      {.protocol = *node::findProtocol(protocol),
+                       .names = describe::plainNames(),
+                       .isOwn = true});
 }
 
 std::string liveError(const std::vector<Setting>& settings)
@@ -251,6 +255,45 @@ TEST(LiveLoad, SupportsEveryProtocol)
         ASSERT_TRUE(plan) << plan.error().text();
         EXPECT_TRUE(plan->workload->body(5000)) << protocol->card().id;
     }
+}
+
+TEST(LiveLoad, KeepsToItsOwnKeysOnOtherNodesOrIsRefused)
+{
+    const auto prefix = std::string(describe::generatedKeyPrefix);
+    for (const auto* protocol : node::catalog()) {
+        const auto& card = protocol->card();
+        const LoadTarget target{*protocol, describe::plainNames()};
+        const auto plan = liveLoadOf({{"keys", "3"}}, target);
+        ASSERT_EQ(plan.has_value(), card.id != "saga") << card.id;
+        if (plan) {
+            EXPECT_THAT(plan->workload->keys(),
+                        testing::ElementsAre(prefix + "1", prefix + "2", prefix + "3"));
+            EXPECT_THAT(describe::toText(plan->workload->body(0)->describe()),
+                        testing::HasSubstr(prefix));
+        } else {
+            EXPECT_THAT(plan.error().message,
+                        testing::EndsWith("mix=\"{start trip {price=120}}\""));
+        }
+        const auto& first = card.requests.front();
+        EXPECT_EQ(liveLoadOf({{"keys", "written"}}, target).has_value(), first.readOnly) << card.id;
+        EXPECT_TRUE(liveLoadOf({{"mix", first.name}}, target)) << card.id;
+        EXPECT_TRUE(liveLoadOf({{"mix", first.name}, {"keys", "written"}}, target)) << card.id;
+    }
+}
+
+TEST(LiveLoad, ADefaultMixIsNotNamedByTheUser)
+{
+    const auto accepts = [](const char* protocol, const char* mix) {
+        return liveLoadOf({},
+                          {.protocol = *node::findProtocol(protocol),
+                           .names = describe::plainNames(),
+                           .defaultMix = mix})
+            .has_value();
+    };
+    EXPECT_TRUE(accepts("paxos", "put cas delete inquire"));
+    EXPECT_FALSE(accepts("paxos", "get propose"));
+    EXPECT_TRUE(accepts("two_phase_commit", "transact transfer read write"));
+    EXPECT_FALSE(accepts("two_phase_commit", "heuristic"));
 }
 
 TEST(LiveLoad, SaysWhatIsWrong)

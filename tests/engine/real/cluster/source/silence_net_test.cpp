@@ -4,6 +4,7 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/real/cluster/source/real_nodes.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <set>
@@ -72,6 +73,16 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
             .value();
     });
     EXPECT_TRUE(tells("Alarm: the cluster needs b1"));
+}
+
+TEST(OwnTraffic, StartsNoSagaOnOtherNodesUnlessTheUserNamesIt)
+{
+    Nodes nodes({"saga", {}, true});
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
+    ASSERT_TRUE(real::cluster::testing::eventually(
+        [&] { return !session->whyNot("load rate=20/s mix=start"); }));
+    EXPECT_THAT(session->whyNot("load rate=20/s").value_or(""), testing::HasSubstr("mix=\"{start"));
+    EXPECT_FALSE(session->whyNot("load stop"));
 }
 
 TEST(OwnTraffic, KeepsItsRateAndRecordsItsWaitForADeadNode)

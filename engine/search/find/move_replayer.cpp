@@ -1,5 +1,6 @@
 #include "engine/search/find/move_replayer.h"
 
+#include "engine/search/find/systematic/added_faults.h"
 #include "engine/sim/lines.h"
 
 #include <algorithm>
@@ -34,7 +35,7 @@ void MoveReplayer::add(const SearchState& before, const Move& move)
     case Move::Kind::Offered:
         return perform(m_space.offered[move.index].action);
     case Move::Kind::ScenarioAct:
-        return perform(m_space.scenarioActs[move.index].action);
+        return performScenarioAct(before, m_space.scenarioActs[move.index]);
     case Move::Kind::Wait:
     case Move::Kind::Tick:
         return;
@@ -59,6 +60,23 @@ void MoveReplayer::add(const SearchState& before, const Move& move)
         packet = m_world.packets().back(); // the copy is not held, so it arrives first
     }
     perform(sim::DeliverMessage{packet.id}, "deliver " + nameInScenario(packet, m_world));
+}
+
+void MoveReplayer::performScenarioAct(const SearchState& before, const SpaceAct& written)
+{
+    const auto narrowed = narrowedAct(before, written);
+    if (!narrowed || narrowed->slot) {
+        perform(narrowed ? narrowed->action : written.action);
+        return;
+    }
+    const auto ends = m_world.membersAndClients();
+    for (std::size_t from = 0; from < narrowed->heals.size(); ++from) {
+        for (std::size_t to = 0; to < ends.size(); ++to) {
+            if (((narrowed->heals[from] & before.cuts[from]) >> to & 1) != 0) {
+                perform(sim::Heal{ends[from], ends[to], trace::Direction::OneWay});
+            }
+        }
+    }
 }
 
 void MoveReplayer::perform(const sim::Action& action, std::string text)

@@ -19,6 +19,7 @@ public:
     [[nodiscard]] const sim::Simulation& world() const { return m_world; }
 
 private:
+    void performScenarioAct(const SearchState& before, const SpaceAct&);
     void perform(const sim::Action&, std::string text = {});
 
     const StateSpace& m_space;

@@ -1,5 +1,6 @@
 #include "engine/search/find/random/walk.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "engine/node/loss.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/search/find/search.h"
@@ -166,6 +167,7 @@ RunSnapshot::RunSnapshot(const SearchContext& context, std::shared_ptr<const See
     , world(*origin->plan->protocol, origin->plan->setup, origin->plan->settings)
     , remainingBudget(context.budget)
     , paused(origin->plan->setup->members.size(), false)
+    , scenarioFaults(world.activeFaults().ledger())
 {
     if (!context.question && !needsTrace(context.anomaly)) {
         monitor =
@@ -407,7 +409,24 @@ bool RandomWalk::performScenarioAct()
 {
     const auto place = m_state.next++;
     const auto action = scenarioAction(place);
-    return action && perform(*action, scenarioText(place));
+    if (!action) {
+        return false;
+    }
+    const auto& all = m_state.world.activeFaults().ledger();
+    const auto asWritten = [&] { return perform(*action, scenarioText(place)); };
+    const auto& act =
+        std::get<scenario::parser::Act>(m_context.scenarioLines[place].line.statement);
+    if (roleOf(verbOf(act)) == faults::actions::VerbRole::EndsFault) {
+        return m_state.scenarioFaults.repair(
+            sim::toAct(*action, all.layout().names), all, asWritten,
+            [this](const faults::actions::Act& repair) {
+                return perform(scenario::parser::actionOf(repair, {m_context.plan.get()}).value());
+            });
+    }
+    const auto before = m_state.world.last();
+    const bool found = asWritten();
+    m_state.scenarioFaults.recordStart(all, before);
+    return found;
 }
 
 Result<sim::Action> RandomWalk::scenarioAction(std::size_t place)
@@ -433,9 +452,7 @@ std::string RandomWalk::scenarioText(std::size_t place) const
                                                : m_context.past.acts[place].text;
 }
 
-/// Redirects the repairs of a scenario's fault to the nodes that the fault is about to hit. A
-/// repair keeps its verb, so it also ends the search's own faults on those nodes. This only
-/// shortens random faults, and avoiding it would change the findings of released versions.
+/// Redirects the repairs of a scenario's fault to the nodes that the fault is about to hit.
 void RandomWalk::moveRepairsOf(const faults::actions::Act& act, const MovingFault& fault)
 {
     const auto hit =

@@ -12,6 +12,7 @@
 #include "engine/search/find/random/lost_vote.h"
 #include "engine/search/find/random/picker.h"
 #include "engine/search/find/random/rollback.h"
+#include "engine/search/find/random/scenario_faults.h"
 #include "engine/search/find/random/state_hash.h"
 #include "engine/search/find/random/trigger.h"
 #include "engine/search/find/scenario_acts.h"
@@ -97,6 +98,7 @@ struct RunSnapshot
     EventId observed{};
     /// The coming repairs whose faults have hit other nodes than in SearchContext::past, by index.
     std::map<std::size_t, faults::actions::Act> movedRepairs{};
+    ScenarioFaults scenarioFaults;
 };
 
 struct WalkResult

@@ -1,5 +1,7 @@
 #include "engine/search/find/systematic/space.h"
 
+#include "engine/search/find/systematic/added_faults.h"
+
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
@@ -210,6 +212,9 @@ Result<StateSpace> spaceOf(const SearchContext& context, const SearchGoal& goal)
         }
         act->at = own.at;
         space.scenarioActs.push_back(std::move(*act));
+        if (isRepair(space.scenarioActs.back())) {
+            space.actsUpToLastRepair = space.scenarioActs.size();
+        }
     }
     for (const auto& member : world.setup()->members) {
         offerFaults(space, member);

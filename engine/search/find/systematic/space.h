@@ -30,6 +30,7 @@ struct StateSpace
     std::optional<WalkResult> earlyFailure{}; ///< set if the run fails before the start state
     std::vector<SpaceAct> scenarioActs{};
     std::vector<SpaceAct> offered{};
+    std::size_t actsUpToLastRepair = 0; ///< a count of `scenarioActs`
 };
 
 /// Returns an error if the goal needs something that only a random search supports.

@@ -7,6 +7,11 @@
 
 namespace lightcone::search::find {
 
+bool isBlank(const std::vector<SlotMask>& masks)
+{
+    return std::ranges::all_of(masks, [](SlotMask each) { return each == 0; });
+}
+
 void SearchState::add(const InFlightMessage& flight)
 {
     const auto key = [](const InFlightMessage& each) {
@@ -32,8 +37,8 @@ std::uint64_t SearchState::fingerprint() const
         network.add(flight.message->hash + (flight.loose ? 1 : 0));
         node::addFingerprint(times, flight.deadline);
     }
-    return node::fingerprintOf(now, remainingBudget, ownActs, deviations, waiting, cuts,
-                               nodes.value(), network.value(), times.value());
+    return node::fingerprintOf(now, remainingBudget, ownActs, deviations, waiting, cuts, addedCuts,
+                               addedAtSites, nodes.value(), network.value(), times.value());
 }
 
 void SearchState::markUsed() const

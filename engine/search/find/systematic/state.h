@@ -76,6 +76,9 @@ struct InFlightMessage
 using SlotMask = std::uint32_t;
 constexpr std::size_t maxSlots = 32;
 
+/// Returns true if no mask has a bit set.
+bool isBlank(const std::vector<SlotMask>&);
+
 /// A cluster at one moment, with the memory of its invariants and the remaining fault budget.
 struct SearchState
 {
@@ -90,6 +93,10 @@ struct SearchState
                                             ///< messages come before its loose messages
     /// For each sender, the receivers that are cut off; empty if no link is cut.
     std::vector<SlotMask> cuts{};
+    /// The links that the search has cut, and for each site the kinds of faults that the search has
+    /// added. Empty if there are none, or if the scenario has no further repair.
+    std::vector<SlotMask> addedCuts{};
+    std::vector<SlotMask> addedAtSites{};
 
     void add(const InFlightMessage&);
     [[nodiscard]] bool isCut(const InFlightMessage& flight) const

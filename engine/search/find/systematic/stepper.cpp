@@ -1,6 +1,7 @@
 #include "engine/search/find/systematic/stepper.h"
 
 #include "engine/node/fingerprint.h"
+#include "engine/search/find/systematic/added_faults.h"
 
 #include <algorithm>
 
@@ -16,7 +17,7 @@ std::optional<std::uint64_t> memoryHashOf(const node::Invariant& invariant, std:
 
 void dropIfWhole(std::vector<SlotMask>& cuts)
 {
-    if (std::ranges::all_of(cuts, [](SlotMask each) { return each == 0; })) {
+    if (isBlank(cuts)) {
         cuts.clear();
     }
 }
@@ -75,11 +76,10 @@ bool Stepper::applyMove(const SearchState& from, const Move& move, SearchState& 
         break;
     }
     case Move::Kind::Offered:
-        changes = act(to, m_space.offered[move.index], key);
+        changes = addAct(to, m_space.offered[move.index], key);
         break;
     case Move::Kind::ScenarioAct:
-        act(to, m_space.scenarioActs[to.ownActs++],
-            key); // the act is skipped if it has become impossible
+        performScenarioAct(to, key);
         break;
     case Move::Kind::Wait:
         to.waiting |= SlotMask{1} << move.slot;
@@ -135,6 +135,31 @@ bool Stepper::deliver(SearchState& state, const Move& move)
         || !stays;
 }
 
+bool Stepper::addAct(SearchState& state, const SpaceAct& added, std::uint64_t key)
+{
+    const bool changes = act(state, added, key);
+    if (changes && state.ownActs < m_space.actsUpToLastRepair) {
+        recordFaultOwners(state, added, true);
+    }
+    return changes;
+}
+
+/// Performs the scenario's next act, or skips it if it has become impossible.
+void Stepper::performScenarioAct(SearchState& state, std::uint64_t key)
+{
+    constexpr std::uint64_t narrowedKey = 0x80; // above all values of Move::Kind
+    const auto& written = m_space.scenarioActs[state.ownActs++];
+    const auto narrowed = narrowedAct(state, written);
+    const auto& performed = narrowed ? *narrowed : written;
+    const bool changes = act(state, performed, narrowed ? key | narrowedKey : key);
+    if (state.ownActs >= m_space.actsUpToLastRepair) {
+        state.addedCuts.clear();
+        state.addedAtSites.clear();
+    } else if (changes) {
+        recordFaultOwners(state, performed, false);
+    }
+}
+
 bool Stepper::act(SearchState& state, const SpaceAct& act, std::uint64_t key)
 {
     if (act.cost != nullptr) {
@@ -146,7 +171,7 @@ bool Stepper::act(SearchState& state, const SpaceAct& act, std::uint64_t key)
                              parts.step(*state.sites[*act.slot], state.now, act.action, key));
     }
     const auto before = state.cuts;
-    state.cuts.resize(act.cuts.size());
+    state.cuts.resize(state.sites.size());
     for (std::size_t from = 0; from < act.cuts.size(); ++from) {
         state.cuts[from] = (state.cuts[from] & ~act.heals[from]) | act.cuts[from];
     }

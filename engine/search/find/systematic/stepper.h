@@ -37,6 +37,8 @@ private:
 
     void send(SearchState&, const MessagePart*) const;
     bool deliver(SearchState&, const Move&);
+    bool addAct(SearchState&, const SpaceAct&, std::uint64_t key);
+    void performScenarioAct(SearchState&, std::uint64_t key);
     bool act(SearchState&, const SpaceAct&, std::uint64_t key);
     bool applySiteStep(SearchState&, sim::Slot, const SiteStep&);
     void tick(SearchState&) const;

@@ -449,9 +449,15 @@ private:
         }
         m_isConnecting = false;
         m_timer.cancel();
+        // Tokens are for loopback only. Without this check, a member's address could send the token
+        // over the network.
+        auto hello = m_plan.hello;
+        if (error_code ignored; !socket.remote_endpoint(ignored).address().is_loopback()) {
+            hello.token.clear();
+        }
         m_wire = std::make_shared<SocketConnection>(std::move(socket), m_plan.tls, m_plan.settings,
                                                     weak_from_this());
-        m_wire->startDialed(m_plan.hello);
+        m_wire->startDialed(hello);
     }
 
     /// Reports that the dial has failed. If some address connected but its greeting failed, that

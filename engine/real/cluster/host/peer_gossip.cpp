@@ -76,6 +76,8 @@ Result<std::vector<NodeId>> PeerGossip::handleUpdate(NodeId peer, BytesView byte
                     + std::to_string(reader.position()));
     }
     news = std::move(heard);
+    // This build does not read the list. During an upgrade, a replaced peer of the previous release
+    // would otherwise wait for each member that is down.
     if (m_own.disks.listeners.insert(peer).second) {
         m_own.isStored = false;
     }

@@ -34,6 +34,13 @@ enum class Action : std::uint8_t {
 /// later time, or never. An operation that has not ended is also Unknown.
 enum class OperationStatus : std::uint8_t { Ok, Failed, Unknown };
 
+/// Operation::error of a read that returned several concurrent values.
+inline constexpr std::string_view siblingsError = ":siblings";
+/// Operation::error of a response that is no key-value result.
+inline constexpr std::string_view foreignReplyError = ":foreign-reply";
+/// Operation::name of a delete that removes only the versions which its client names.
+inline constexpr std::string_view partialDeleteName = "deleteOver";
+
 /// Keys and values are EDN texts (`1`, `"a"`, `:a`) in a canonical form, so equal values are equal
 /// texts. No value means absence: nil.
 using Datum = std::optional<SmallText>;

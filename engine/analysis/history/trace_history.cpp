@@ -69,13 +69,16 @@ std::optional<Operation> operationOf(const describe::Value& request)
     if (extends<kv::Get>(shape) && shape->name.starts_with("Get")) {
         operation.action = Action::Read;
         operation.name = "get";
-    } else if (is<kv::Put>(shape)) {
+    } else if (is<kv::Put>(shape) || (extends<kv::Put>(shape) && shape->name == "PutOver")) {
         operation.action = Action::Write;
         operation.name = "put";
         operation.value = textOf(asked, "value");
     } else if (is<kv::Delete>(shape)) {
         operation.action = Action::Delete;
         operation.name = "delete";
+    } else if (extends<kv::Delete>(shape) && shape->name == "DeleteOver") {
+        operation.action = Action::Delete;
+        operation.name = partialDeleteName;
     } else if (is<kv::Cas>(shape)) {
         operation.action = Action::Cas;
         operation.name = "cas";
@@ -92,28 +95,37 @@ void completeFromReply(History& history, std::size_t place, Instant at,
                        const describe::Value& reply)
 {
     const auto& result = reply.held();
-    // A response that contains a list may hold several concurrent values, so it is not checked.
+    // A store with versions lists a key's concurrent values. The meaning of any other list is
+    // unknown.
     const auto isList = [](const describe::Value& each) {
         return each.kind() == describe::ShapeKind::List;
     };
+    const bool isResult = extends<kv::Result>(result.shape());
+    const auto* values = isResult ? result.find("values") : nullptr;
+    const bool hasVersions = values != nullptr && isList(*values);
     const auto* outcome =
-        extends<kv::Result>(result.shape()) && std::ranges::none_of(result.children(), isList)
+        isResult && std::ranges::count_if(result.children(), isList) == (hasVersions ? 1 : 0)
         ? result.find("outcome")
         : nullptr;
     const auto word = outcome != nullptr ? outcome->name() : std::string_view();
     auto value = outcome != nullptr ? optionalOf(result, "value") : Datum();
     const auto action = history.operations()[place].action;
-    if (action == Action::Read && (word == "found" || word == "notFound")) {
+    if (action == Action::Read && hasVersions && values->children().size() > 1) {
+        history.operation(place).error = siblingsError;
+        history.end(place, OperationStatus::Unknown, at);
+    } else if (action == Action::Read && (word == "found" || word == "notFound")) {
         history.end(place, OperationStatus::Ok, at, std::move(value));
     } else if (word == "done") {
-        history.operation(place).deleted = action == Action::Delete;
+        // A store with versions writes a tombstone whether or not the key has a value.
+        history.operation(place).deleted = action == Action::Delete && !hasVersions;
         history.end(place, OperationStatus::Ok, at);
     } else if (word == "notFound" || word == "mismatch") {
         history.endMismatched(place, at, std::move(value));
     } else {
         // For example, the session is stale or has expired. The outcome is unknown, because an
         // earlier attempt may have been executed.
-        history.operation(place).error = ":" + std::string(word.empty() ? "other" : word);
+        history.operation(place).error =
+            word.empty() ? std::string(foreignReplyError) : ":" + std::string(word);
         history.end(place, OperationStatus::Unknown, at);
     }
 }

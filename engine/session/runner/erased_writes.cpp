@@ -109,27 +109,8 @@ bool isAmongDiscarded(const analysis::history::Operation& write, const sim::Simu
     return false;
 }
 
-/// Marks the writes whose response says "done" as succeeded. A history treats the responses of a
-/// store with siblings as unknown, but the acknowledgement of a write is unambiguous.
-analysis::history::History withAcknowledgedSiblings(analysis::history::History history,
-                                                    const trace::Trace& trace)
-{
-    for (std::size_t i = 0; i < history.operations().size(); ++i) {
-        auto& write = history.operation(i);
-        if (write.action == analysis::history::Action::Write
-            && write.ending == analysis::history::OperationStatus::Unknown && write.reply
-            && trace[write.reply].payload) {
-            const auto answer = trace[write.reply].payload->describe();
-            const auto* outcome = answer.held().find("outcome");
-            const bool isDone = outcome != nullptr && outcome->name() == "done";
-            write.ending = isDone ? analysis::history::OperationStatus::Ok : write.ending;
-        }
-    }
-    return history;
-}
-
-/// Returns the keys of protocol-specific requests, such as putOver. A history omits these requests,
-/// although they may overwrite any value.
+/// Returns the keys of protocol-specific requests. A history omits most of them, although they may
+/// overwrite any value, and a request with a context may leave several values.
 std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& trace, EventId last)
 {
     std::set<analysis::history::SmallText> keys;
@@ -140,7 +121,8 @@ std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& t
         const auto request = event.payload->describe();
         const auto* key = request.held().find("key");
         if (key != nullptr && key->held().kind() == describe::ShapeKind::Text
-            && !analysis::history::operationOf(request)) {
+            && (!analysis::history::operationOf(request)
+                || request.held().find("context") != nullptr)) {
             keys.emplace(analysis::history::toDatum(key->held().asText()));
         }
     });
@@ -166,7 +148,7 @@ analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace,
     }
     analysis::history::TraceHistory gathered(trace);
     gathered.readEvents(world.last());
-    const auto history = withAcknowledgedSiblings(gathered.history(), *trace);
+    const auto history = gathered.history();
     const auto unknown = keysOfOtherRequests(*trace, world.last());
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;

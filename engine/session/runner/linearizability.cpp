@@ -59,14 +59,8 @@ LinearizabilityResult checkOperationHistory(const analysis::history::History& hi
     }
     found.linearization = linearizationPointsOf(history, *result);
     found.verdict = analysis::checkers::verdictOf(history, *result);
-    // An operation whose response the history cannot interpret fits any order, so a passed check
-    // would prove nothing.
-    const auto isOther = [](const auto& each) { return std::string_view(each.error) == ":other"; };
-    if (result->status == analysis::checkers::VerdictStatus::Holds
-        && std::ranges::any_of(history.operations(), isOther)) {
-        found.verdict =
-            Verdict::notChecked("some answers are not single values, so they cannot be judged");
-    } else if (result->status == analysis::checkers::VerdictStatus::NotChecked) {
+    if (result->status == analysis::checkers::VerdictStatus::NotChecked
+        && result->whyUncheckable().empty()) {
         found.verdict.text =
             std::ranges::any_of(result->keys, &analysis::checkers::KeyResult::hitMemoryLimit)
             ? "the check needs too much memory for the window; use lightcone-cli check with "

@@ -21,6 +21,34 @@ struct HistoryPartition
     OperationIndices indices;
 };
 
+/// Returns whether the operation's response depends on the object's value, as that of a read does.
+bool tells(const Operation& operation)
+{
+    const bool changesBlindly = operation.action == Action::Write
+        || operation.action == Action::Append
+        || (operation.action == Action::Delete && !operation.deleted);
+    return operation.ending == OperationStatus::Ok && (operation.missed || !changesBlindly);
+}
+
+bool isPartialDelete(const Operation& operation)
+{
+    return operation.name.view() == history::partialDeleteName
+        && operation.ending != OperationStatus::Failed;
+}
+
+/// Returns why the models have no meaning for the operation, or an empty string.
+std::string_view whyOutsideModels(const Operation& operation)
+{
+    if (operation.error.view() == history::siblingsError) {
+        return "a read returned several concurrent values, and linearizability is defined for one";
+    }
+    if (operation.error.view() == history::foreignReplyError) {
+        return "a response is not the result of a key-value operation";
+    }
+    return isPartialDelete(operation) ? "a delete with a context may leave other values of the key"
+                                      : "";
+}
+
 /// Checks whether the history of one object is linearizable.
 class ObjectChecker
 {
@@ -38,6 +66,8 @@ public:
             static_cast<std::size_t>(std::ranges::count_if(part.indices, [&](std::uint32_t place) {
                 return of(place).ending == OperationStatus::Ok;
             }));
+        m_result.isObserved = std::ranges::any_of(
+            part.indices, [&](std::uint32_t place) { return tells(of(place)); });
     }
 
     KeyResult run()
@@ -54,6 +84,7 @@ public:
             narrow();
             break;
         }
+        withholdUnfoundedVerdict();
         assignPoints();
         return std::move(m_result);
     }
@@ -62,6 +93,26 @@ private:
     [[nodiscard]] const Operation& of(std::size_t place) const
     {
         return m_history.operations()[place];
+    }
+
+    /// A response outside the models fits any order. So an order proves nothing, but the lack of
+    /// one is a violation among the other responses. A partial delete may also explain a later
+    /// violation.
+    void withholdUnfoundedVerdict()
+    {
+        const auto culprit = m_result.culprit;
+        for (const auto place : m_part.indices) {
+            const auto why = whyOutsideModels(of(place));
+            if (culprit ? isPartialDelete(of(place)) && of(place).invoked < of(*culprit).closed
+                        : !why.empty()) {
+                m_result.status = VerdictStatus::NotChecked;
+                m_result.whyUncheckable = why;
+                m_result.culprit.reset();
+                m_result.order.clear();
+                m_result.possibleValues.clear();
+                return;
+            }
+        }
     }
 
     SearchOutcome searchUpTo(std::uint64_t place)
@@ -186,15 +237,6 @@ Result<std::vector<HistoryPartition>> partsOf(const History& history, ObjectMode
     return parts;
 }
 
-/// Returns whether the operation's response depends on the object's value, as that of a read does.
-bool tells(const Operation& operation)
-{
-    const bool changesBlindly = operation.action == Action::Write
-        || operation.action == Action::Append
-        || (operation.action == Action::Delete && !operation.deleted);
-    return operation.ending == OperationStatus::Ok && (operation.missed || !changesBlindly);
-}
-
 /// Returns a remark that shows how the observed value differs from a possible value that is
 /// displayed identically. For example, a symbol is displayed like a string, and long values are
 /// truncated.
@@ -230,6 +272,13 @@ void LinearizabilityResult::mergeStatus(VerdictStatus other)
     status = *std::max(std::ranges::find(order, status), std::ranges::find(order, other));
 }
 
+std::string_view LinearizabilityResult::whyUncheckable() const
+{
+    const auto found = std::ranges::find_if(
+        keys, [](const KeyResult& key) { return !key.whyUncheckable.empty(); });
+    return found != keys.end() ? found->whyUncheckable : std::string_view();
+}
+
 const KeyResult* LinearizabilityResult::worstKey(const History& history) const
 {
     const KeyResult* worst = nullptr;
@@ -250,7 +299,9 @@ Verdict verdictOf(const History& history, const LinearizabilityResult& result)
 {
     const auto& operations = history.operations();
     if (result.status == VerdictStatus::NotChecked) {
-        return Verdict::notChecked("the search for an order gave up");
+        const auto why = result.whyUncheckable();
+        return Verdict::notChecked(why.empty() ? "the search for an order gave up"
+                                               : std::string(why));
     }
     const auto* key = result.worstKey(history);
     if (key == nullptr) {
@@ -279,19 +330,13 @@ std::optional<std::string> whyNothingToCheck(const History& history)
             + (others == 0 ? std::string("none")
                            : "only " + std::to_string(others) + " from the nemesis");
     }
-    const auto count = [&](OperationStatus ending) {
-        return std::ranges::count(operations, ending, &Operation::ending);
-    };
-    if (count(OperationStatus::Ok) > 0) {
+    if (std::ranges::any_of(operations, [](const Operation& each) {
+            return each.ending == OperationStatus::Ok || !whyOutsideModels(each).empty();
+        })) {
         return std::nullopt;
     }
-    if (std::ranges::any_of(operations, [](const Operation& each) {
-            return std::string_view(each.error) == ":other";
-        })) {
-        return "some answers are not single values, so they cannot be judged";
-    }
     return "expected at least one completed operation, found " + std::to_string(operations.size())
-        + " that failed or got no response: there is nothing to check";
+        + " that failed or have an unknown outcome: there is nothing to check";
 }
 
 bool observesAnyValue(const History& history)

@@ -88,6 +88,10 @@ struct KeyResult
     std::size_t operations = 0;
     std::size_t completed = 0; ///< how many of the operations certainly happened
     bool hitMemoryLimit = false; ///< a search stopped at SearchLimits::memory
+    bool isObserved = false; ///< true if a response depends on the key's value
+
+    /// Why no search can decide the key, whose status is then NotChecked; otherwise empty.
+    std::string_view whyUncheckable{};
 };
 
 struct LinearizabilityResult
@@ -99,6 +103,9 @@ struct LinearizabilityResult
     /// Sets `status` to a key's status if that is worse. Here NotChecked is worse than Suspect,
     /// because an unchecked key may hide a violation.
     void mergeStatus(VerdictStatus);
+
+    /// Returns the first KeyResult::whyUncheckable that is not empty.
+    [[nodiscard]] std::string_view whyUncheckable() const;
 
     /// Returns the key to report first: among the keys that have a culprit, the key with the worst
     /// status, and then with the earliest culprit. Returns nullptr if no key has a culprit.

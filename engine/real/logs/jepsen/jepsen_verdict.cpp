@@ -69,7 +69,9 @@ Result<VerdictStatus> searchJepsenOrder(const ImportJob& job, const JepsenEventI
         return result.error();
     }
     if (result->status == VerdictStatus::NotChecked) {
-        return fail("the search for an order gave up; lightcone-cli check can search longer");
+        return fail(result->whyUncheckable().empty()
+                        ? "the search for an order gave up; lightcone-cli check can search longer"
+                        : std::string(result->whyUncheckable()));
     }
     if (result->status == VerdictStatus::Holds && !analysis::checkers::observesAnyValue(*history)) {
         builder.addNotChecked({}, rule, analysis::checkers::nothingWasRead);

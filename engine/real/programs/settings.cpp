@@ -6,6 +6,7 @@
 #include "engine/scenario/parser/suggestion.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/parsed_number.h"
+#include "engine/trace/program_title.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -310,7 +311,7 @@ trace::RunInfo aboutOf(const ProgramSettings& settings)
     about.seed = settings.seed;
     auto& card = about.card;
     card.id = settings.workload->name;
-    card.title = settings.program.text();
+    card.title = trace::programTitle(settings.program.text());
     card.family = "Your own nodes";
     card.summary = fmt::format("Maelstrom's workload {}: {}.", settings.workload->name,
                                settings.workload->text);

@@ -10,6 +10,8 @@
 #include "engine/trace/formats/xxh64.h"
 #include "engine/trace/losses.h"
 #include "engine/trace/marks.h"
+#include "engine/trace/origins.h"
+#include "engine/trace/program_title.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -205,6 +207,9 @@ public:
             card.pictures.failures = failuresOfEpisodes(about->about);
         }
         markSnapshotAsCatchUp(card);
+        if (about->about.origin == programsOrigin) {
+            card.title = programTitle(card.title); // Older files have all arguments in their title.
+        }
         m_opened.trace = std::make_shared<Trace>(std::move(about->about));
         takeShapes(about->shapes);
         if (!takeBlocks()) {

@@ -1,6 +1,7 @@
 #include "engine/explain/episodes/figure/provenance.h"
 
 #include "engine/scenario/parser/exercises.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/saving/session_metadata.h"
 
 #include <fmt/ranges.h>
@@ -26,7 +27,10 @@ std::vector<std::string> provenancePartsOf(const trace::RunInfo& about, const st
 DiagramSource provenanceOf(const trace::RunInfo& about, const std::string& scenario,
                            const std::string& version, const render::Vocabulary& vocabulary)
 {
-    const bool repeats = !scenario.empty() && scenario::parser::parseScenario(scenario);
+    // The scenario of programs has their command, which may hold secrets.
+    const auto parsed = scenario::parser::parseScenario(scenario);
+    const bool repeats =
+        !scenario.empty() && parsed && parsed->cluster.protocol != scenario::parser::programCluster;
     const auto parts = provenancePartsOf(about, scenario, version, vocabulary);
     return {fmt::to_string(fmt::join(parts, " · ")),
             repeats ? scenario::parser::withoutSolutions(session::withMetadata(scenario, {})) : ""};

@@ -572,8 +572,12 @@
         <translation>仅当证书中没有这些主机名时填写</translation>
     </message>
     <message>
-        <source>Also poll discovered &amp;members, with the same password</source>
-        <translation>同时轮询发现的其他成员，使用相同的密码(&amp;M)</translation>
+        <source>Also poll discovered &amp;members</source>
+        <translation>同时轮询发现的其他成员(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Your password goes only to the addresses above, and to members that your CA certificate certifies.</source>
+        <translation>密码只会发给上面的地址，以及由你的 CA 证书认证的成员。</translation>
     </message>
     <message>
         <source>Filled in from %1.</source>
@@ -612,6 +616,10 @@
     <message>
         <source>unresponsive</source>
         <translation>无响应</translation>
+    </message>
+    <message>
+        <source>not polled</source>
+        <translation>未轮询</translation>
     </message>
     <message>
         <source>unreachable</source>
@@ -675,6 +683,14 @@
     <message>
         <source>All traffic on the links was decoded.</source>
         <translation>链路上的所有流量均已解码。</translation>
+    </message>
+    <message>
+        <source>Connect to %1 with: %2</source>
+        <translation>连接 %1 的命令：%2</translation>
+    </message>
+    <message>
+        <source>%1 is not polled. To poll it, connect again with %2 among the addresses.</source>
+        <translation>%1 未被轮询。如需轮询，请把 %2 加入地址后重新连接。</translation>
     </message>
     <message>
         <source>%1: %2</source>

@@ -184,7 +184,8 @@ int watchCluster(const Arguments& arguments)
                 "that system's client")("group", text(),
                                         "the part of a real system to show, if it has several")(
         "only",
-        "poll only the given addresses, and not the other members that a real system reports");
+        "poll only the given addresses; by default, the other members are polled too, but with a "
+        "password only if --authority certifies them");
     addFollowOptions(given);
     given.add()("record", text(), "on exit, write the retained events to a .lightcone file");
     given.addPositionalList("words");

@@ -534,6 +534,20 @@ void Connection::reset()
     m_inner->close();
 }
 
+std::string peerOfSocket(int descriptor)
+{
+    asio::ip::tcp::endpoint peer;
+    auto size = static_cast<socklen_t>(peer.capacity());
+    const bool isTcp = ::getpeername(descriptor, peer.data(), &size) == 0
+        && (peer.data()->sa_family == AF_INET || peer.data()->sa_family == AF_INET6);
+    return isTcp ? Address{peer.address().to_string(), peer.port()}.text() : std::string();
+}
+
+std::string Connection::peer() const
+{
+    return peerOfSocket(m_inner->socket.native_handle());
+}
+
 std::uint16_t Connection::remotePort() const
 {
     return m_inner->address.port;

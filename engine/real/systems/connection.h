@@ -99,6 +99,10 @@ struct Address
 /// have a port.
 Result<Address> readAddress(std::string_view, std::uint16_t usualPort = 0);
 
+/// Returns the numeric address of a TCP socket's other end as Address::text(). Returns an empty
+/// string for any other descriptor.
+std::string peerOfSocket(int descriptor);
+
 /// PEM files for TLS, as etcdctl and redis-cli take them.
 struct TlsFiles
 {
@@ -169,6 +173,8 @@ public:
     /// so a request has certainly failed.
     [[nodiscard]] bool wasOpen() const;
     [[nodiscard]] bool hasEnded() const;
+
+    [[nodiscard]] std::string peer() const; ///< see peerOfSocket()
 
     // For proxies and servers.
     [[nodiscard]] std::size_t unsent() const;

@@ -62,6 +62,9 @@ struct MemberStatus
     /// The symptoms for a watch. Their node is not set, and a peer may be the identity of one of
     /// `others`.
     std::vector<trace::Symptom> symptoms{};
+
+    /// A further identity of the member: the numeric address to which its host name has led.
+    std::string alias{};
 };
 
 /// Polls one member for its status, in a cluster that Lightcone started or in a watched cluster. A

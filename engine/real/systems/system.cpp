@@ -5,6 +5,8 @@
 #include "engine/node/hosted.h"
 #include "engine/node/parameters.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include <algorithm>
 #include <utility>
 
@@ -42,6 +44,11 @@ Error notSimulated(const node::Card& card)
 }
 
 } // namespace
+
+std::string MemberSite::shellPathOf(std::string_view file) const
+{
+    return "'" + boost::replace_all_copy((folder / file).string(), "'", "'\\''") + "'";
+}
 
 System::System(node::Card card, const SystemTypes& types, SystemTraits traits)
     : m_card(std::move(card))

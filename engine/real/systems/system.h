@@ -35,6 +35,9 @@ struct MemberSite
     std::uint16_t proxyPort = 0;
     std::filesystem::path folder{}; ///< the member's private working directory; it already exists
     std::vector<std::uint16_t> sparePorts{}; ///< as many as SystemTraits::sparePorts
+
+    /// Returns the path of a file in the folder, quoted for a shell.
+    [[nodiscard]] std::string shellPathOf(std::string_view file) const;
 };
 
 /// A cluster that Lightcone starts.
@@ -273,6 +276,10 @@ public:
     members(const describe::Value& parameters) const = 0;
 
     [[nodiscard]] virtual LaunchSpec launchSpec(const ClusterLayout&, NodeId) const = 0;
+
+    /// Returns the shell command with which a user connects to a member that runs a program. The
+    /// window shows the command, so it must read a password from a file.
+    [[nodiscard]] virtual std::string connectCommand(const MemberSite&) const { return {}; }
 
     /// Returns the LaunchSpec for a restart, or nullopt to keep the previous one. `newest` has the
     /// states of the members that respond, indexed by id - 1.

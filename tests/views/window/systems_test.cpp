@@ -219,6 +219,9 @@ TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
     start(dialog);
     EXPECT_EQ(run.trace()->about().members.size(), 3U);
     EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("A cut link buffers data"));
+    EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("/n1/password') redis-cli -p "));
+    run.cursor().setNode(NodeId(2));
+    EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("/n2/password') redis-cli -p "));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 n2");
     EXPECT_TRUE(lists("You cut"));
     QTimer::singleShot(0, &window, [&] {

@@ -1,6 +1,7 @@
 #include "views/dialogs/connect/live_nodes_view.h"
 
 #include "engine/trace/capabilities.h"
+#include "engine/trace/silence.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/system_formatter.h"
@@ -10,6 +11,9 @@
 #include <QHeaderView>
 #include <QSplitter>
 #include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
 
 namespace lightcone::dialogs::connect {
 
@@ -68,6 +72,12 @@ LiveNodesView::LiveNodesView(const common::theme::Theme& theme, common::run::Run
     connect(&run, &common::run::RunView::stateChanged, this, &LiveNodesView::refresh);
     connect(&run, &common::run::RunView::changed, this, &LiveNodesView::refresh);
     connect(&run, &common::run::RunView::opened, this, &LiveNodesView::refresh);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this,
+            [this, shown = NodeId()]() mutable {
+                if (std::exchange(shown, m_run.cursor().node()) != m_run.cursor().node()) {
+                    refresh();
+                }
+            });
     refresh();
 }
 
@@ -108,7 +118,19 @@ QStringList LiveNodesView::notes() const
         for (const auto& remark : m_run.snapshot().warnings) {
             lines << common::run::EventFormatter::protocolText(about, remark.text);
         }
-        return lines.size() > 1 ? lines : lines << tr("All traffic on the links was decoded.");
+        if (lines.size() == 1) {
+            lines << tr("All traffic on the links was decoded.");
+        }
+        const auto& nodes = m_run.snapshot().nodes;
+        const auto hasCommand = [](const auto& node) { return !node.connectCommand.empty(); };
+        auto shown = std::ranges::find(nodes, m_run.cursor().node(), &session::LiveNode::id);
+        shown = shown != nodes.end() && hasCommand(*shown)
+            ? shown
+            : std::ranges::find_if(nodes, hasCommand);
+        if (shown != nodes.end()) {
+            lines << tr("Connect to %1 with: %2").arg(q(shown->name), q(shown->connectCommand));
+        }
+        return lines;
     }
     const bool areLogs = trace::capabilitiesOf(about).readsLines;
     if (!areLogs && trace::capabilitiesOf(about).seesRequests) {
@@ -117,7 +139,10 @@ QStringList LiveNodesView::notes() const
     constexpr qsizetype maxReasons = 3; // further reasons are in the rows' tooltips
     QStringList lines;
     for (const auto& node : m_run.snapshot().nodes) {
-        if (!node.why.empty() && lines.size() < maxReasons) {
+        if (node.why == trace::noAddressReason && lines.size() < maxReasons) {
+            lines << tr("%1 is not polled. To poll it, connect again with %2 among the addresses.")
+                         .arg(q(node.name), q(node.address));
+        } else if (!node.why.empty() && lines.size() < maxReasons) {
             lines << tr("%1: %2").arg(q(node.id ? node.name : node.address),
                                       common::run::EventFormatter::protocolText(about, node.why));
         }

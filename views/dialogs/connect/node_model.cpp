@@ -1,6 +1,7 @@
 #include "views/dialogs/connect/node_model.h"
 
 #include "engine/trace/duration_text.h"
+#include "engine/trace/silence.h"
 #include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 
@@ -81,7 +82,7 @@ QString NodeModel::stateText(const LiveNode& node) const
     case LiveNode::State::Silent:
         return tr("unresponsive");
     case LiveNode::State::Unreachable:
-        return tr("unreachable");
+        return node.why == trace::noAddressReason ? tr("not polled") : tr("unreachable");
     case LiveNode::State::Ended:
         return tr("not running");
     case LiveNode::State::Refused:
@@ -113,7 +114,8 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
         return plainTooltip(tooltipOf(node));
     }
     if (role == Qt::ForegroundRole && index.column() == State) {
-        return m_theme.colorOf(colorRoleOf(node.state));
+        return m_theme.colorOf(node.why == trace::noAddressReason ? ColorRole::Text
+                                                                  : colorRoleOf(node.state));
     }
     if (role != Qt::DisplayRole) {
         return {};

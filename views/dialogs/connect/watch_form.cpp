@@ -59,7 +59,9 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSetti
     m_serverName = FormFields::addTextField(form, tr("Se&rver name"),
                                             tr("only if the certificates do not name the hosts"),
                                             "serverName");
-    m_finds = new QCheckBox(tr("Also poll discovered &members, with the same password"), this);
+    m_finds = new QCheckBox(tr("Also poll discovered &members"), this);
+    m_finds->setToolTip(tr("Your password goes only to the addresses above, and to members that "
+                           "your CA certificate certifies."));
     form.addRow(m_finds);
     form.setRowVisible(m_finds, m_system.namesMembers);
     if (!m_system.variables.empty()) {

@@ -90,6 +90,11 @@ public:
         return all;
     }
 
+    [[nodiscard]] std::string connectCommand(const MemberSite& site) const override
+    {
+        return fmt::format("etcdctl --endpoints 127.0.0.1:{} member list", site.clientPort);
+    }
+
     [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override
     {
         const auto parameters = describe::fromValue<Parameters>(layout.parameters).value();

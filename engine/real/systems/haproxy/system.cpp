@@ -1,6 +1,8 @@
 #include "engine/real/systems/haproxy/parts.h"
 #include "engine/real/systems/haproxy/statistics.h"
 
+#include <fmt/format.h>
+
 namespace lightcone::real::systems::haproxy {
 
 namespace {
@@ -46,6 +48,12 @@ public:
     members(const describe::Value& parameters) const override
     {
         return membersOf(describe::fromValue<Parameters>(parameters).value());
+    }
+
+    [[nodiscard]] std::string connectCommand(const MemberSite& site) const override
+    {
+        return fmt::format("echo 'show stat' | socat - UNIX-CONNECT:{}",
+                           site.shellPathOf(socketName));
     }
 
     [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override

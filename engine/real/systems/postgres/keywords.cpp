@@ -4,6 +4,7 @@
 #include "engine/real/systems/watch/discovery.h"
 
 #include <cstdlib>
+#include <filesystem>
 #include <fmt/format.h>
 #include <utility>
 
@@ -60,6 +61,14 @@ void raiseSslMode(Keywords& words, const WatchPlan& plan)
     }
 }
 
+/// Returns true if libpq may take a password from a file.
+bool hasPasswordFile(const Keywords& words)
+{
+    std::error_code ignored;
+    const auto file = valueOf(words, "passfile");
+    return !file.empty() && std::filesystem::exists(file, ignored);
+}
+
 /// Adds one endpoint for each server in the host list. psql would use only the first server that
 /// responds, but here each server is a member.
 Result<void> addServers(const Keywords& words, std::vector<Endpoint>& servers)
@@ -84,7 +93,10 @@ Result<void> addServers(const Keywords& words, std::vector<Endpoint>& servers)
         Endpoint server{.host = host.empty() ? defaultHost(words) : host,
                         .port = numbered ? numbered->port : usualServerPort,
                         .credentials = {valueOf(words, "user"), valueOf(words, "password")},
-                        .options = words};
+                        .options = words,
+                        .hasPasswordFile = hasPasswordFile(words),
+                        .verifiesWithOwnCa = valueOf(words, "sslmode").starts_with("verify-")
+                            && valueOf(words, "sslrootcert") != "system"};
         server.options["host"] = hosts[i];
         server.options["hostaddr"] = numbers[i];
         servers.push_back(std::move(server));

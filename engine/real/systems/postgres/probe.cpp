@@ -188,7 +188,8 @@ private:
             .state = {},
             .self = {m_address.text(), status.text(1), "", m_address},
             .instance = status.raw(3).empty() ? "" : status.text(2) + " " + status.text(3),
-            .listsMembers = false};
+            .listsMembers = false,
+            .alias = m_connection.peer()};
         readStatus(status, state, memberStatus);
         readStandbys(tables[Standbys], status.text(1), state);
         readSlots(tables[Slots], state);

@@ -55,6 +55,11 @@ bool SqlConnection::isOpen()
     return m_session != nullptr;
 }
 
+std::string SqlConnection::peer() const
+{
+    return m_session != nullptr ? peerOfSocket(pq().socket.call(m_session)) : "";
+}
+
 bool SqlConnection::isInTransaction() const
 {
     const auto status = m_session != nullptr ? pq().transactionStatus.call(m_session) : 0;

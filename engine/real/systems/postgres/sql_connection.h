@@ -53,6 +53,7 @@ public:
     void close();
 
     [[nodiscard]] const ConnectionConfig& contact() const { return m_contact; }
+    [[nodiscard]] std::string peer() const; ///< see peerOfSocket()
 
 private:
     void connect();

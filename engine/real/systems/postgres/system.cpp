@@ -11,6 +11,8 @@
 #include "engine/real/systems/postgres/postgres.h"
 #include "engine/real/systems/postgres/probe.h"
 
+#include <fmt/format.h>
+
 namespace lightcone::real::systems::postgres {
 
 namespace {
@@ -68,6 +70,12 @@ public:
     members(const describe::Value& parameters) const override
     {
         return membersOf(describe::fromValue<Parameters>(parameters).value());
+    }
+
+    [[nodiscard]] std::string connectCommand(const MemberSite& site) const override
+    {
+        return fmt::format("psql -h {} -p {} -U {} postgres", site.shellPathOf(""), site.clientPort,
+                           superuser);
     }
 
     [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override

@@ -20,6 +20,21 @@ namespace {
 constexpr Duration longestClusterStart = std::chrono::seconds(60);
 constexpr Duration longestPoll = std::chrono::seconds(1);
 
+/// Returns true if the scenario expects a violation, or if one of its questions predicts the very
+/// response that cannot be linearized.
+bool expectsAnomaly(const scenario::parser::Scenario& written, const trace::Trace& trace,
+                    EventId response)
+{
+    bool expects = std::ranges::any_of(written.lines, [](const scenario::parser::Line& line) {
+        const auto* expect = std::get_if<scenario::parser::Expect>(&line.statement);
+        return expect != nullptr && expect->kind == scenario::parser::Expect::Kind::Violated;
+    });
+    trace::forEach(trace, response, EventId(trace.size()), [&](EventId, const trace::Event& event) {
+        expects = expects || (event.kind == Kind::Expect && event.cause == response);
+    });
+    return expects;
+}
+
 } // namespace
 
 /// Applies each kind of action to the cluster.
@@ -196,6 +211,7 @@ void SystemRun::boot(NodeId id, EventId cause)
         return;
     }
     member.address = {"127.0.0.1", layout.siteOf(id).clientPort};
+    member.connectCommand = m_plan->system->connectCommand(layout.siteOf(id));
     m_pollers[id.value - 1] = {m_plan->system->probeAt(
         m_loop, layout, id, [this](auto name) { return m_processes->resolve(name); })};
 }
@@ -536,8 +552,13 @@ std::optional<analysis::checkers::Verdict> SystemRun::checkHistory(EventId last)
 bool SystemRun::Script::isViolated(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
-    return line.invariant ? recorded[*line.invariant] == VerdictStatus::Violated
-                          : std::ranges::contains(recorded, VerdictStatus::Violated);
+    if (line.invariant) {
+        return recorded[*line.invariant] == VerdictStatus::Violated;
+    }
+    // The scenario has ended, so this check may delay the proxies.
+    return std::ranges::contains(recorded, VerdictStatus::Violated)
+        || session::linearizabilityOf(m_run.m_recorder.trace(), m_run.m_recorder.last())
+               .verdict.isViolated();
 }
 
 std::string unknownBytesText(std::uint64_t bytes)
@@ -567,6 +588,11 @@ RunReport runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
     }
     auto report = run.report();
     report.history = stopped() ? nullptr : report.history;
+    if (report.history && report.history->verdict.isViolated()
+        && !expectsAnomaly(plan->bound->scenario, *run.states()->trace(),
+                           report.history->verdict.event)) {
+        report.hasUnexpectedViolation = true;
+    }
     return report;
 }
 

@@ -28,6 +28,7 @@ struct RunReport
         Address address{}; ///< the address for clients
         std::string pollError{}; ///< why the last poll failed; empty if it succeeded
         bool ready = false; ///< true if the member has ever been ready
+        std::string connectCommand{}; ///< see System::connectCommand()
         friend bool operator==(const Member&, const Member&) = default;
     };
 
@@ -47,7 +48,8 @@ struct RunReport
     std::vector<PerformedAct> acts{}; ///< all actions, with the nodes that they affected
     EventId scriptEnd{}; ///< the newest event when the scenario's lines had ended
     std::vector<analysis::checkers::Verdict> verdicts{}; ///< one for each invariant of the card
-    /// True if an invariant is violated, and no scenario line expects that.
+    /// True if an invariant or, after runToEnd(), linearizability is violated, and no scenario line
+    /// expects that.
     bool hasUnexpectedViolation = false;
     RequestCounts requests{};
     TrafficCounts traffic{};

@@ -29,6 +29,9 @@ public:
 
     [[nodiscard]] const Address& address() const { return m_contact.address; }
 
+    /// See peerOfSocket().
+    [[nodiscard]] std::string peer() const { return m_connection ? m_connection->peer() : ""; }
+
 private:
     void connect();
     void receive(BytesView);

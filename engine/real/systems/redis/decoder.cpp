@@ -209,7 +209,9 @@ private:
         // The reply to EXEC is a list, whose first element is the reply to REPLICAOF.
         const auto& outcome =
             awaited.kind == Is::Obeyed && !value.elements.empty() ? value[0] : value;
-        if (outcome.kind == RespValue::Kind::Error) {
+        // A replica pings before it logs in, and takes NOAUTH as the sign of life.
+        const bool isSignOfLife = awaited.kind == Is::Pong && outcome.text.starts_with("NOAUTH");
+        if (outcome.kind == RespValue::Kind::Error && !isSignOfLife) {
             return Refused{errorCodeOf(outcome.text)};
         }
         const auto epoch = static_cast<std::uint64_t>(std::max<std::int64_t>(value[2].number, 0));

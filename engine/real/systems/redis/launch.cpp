@@ -39,6 +39,7 @@ std::string serverConfiguration(const ClusterLayout& layout, const MemberSite& s
                             "replica-announce-port {}\n",
                             set.appendOnly ? "yes" : "no", seconds(set.linkTimeout),
                             set.minReplicas, seconds(set.maxLag), site.proxyPort);
+    text += fmt::format("masterauth \"{}\"\n", layout.secret);
     if (&site != &layout.sites.front()) {
         text += fmt::format("replicaof 127.0.0.1 {}\n", layout.sites.front().proxyPort);
     }
@@ -58,6 +59,7 @@ std::string sentinelConfiguration(const ClusterLayout& layout, const MemberSite&
                             runIdOf(site.member.id), site.proxyPort, layout.sites.front().proxyPort,
                             set.quorum != 0 ? set.quorum : set.sentinels / 2 + 1,
                             set.suspectAfter / unit, set.failoverTimeout / unit);
+    text += fmt::format("sentinel auth-pass lightcone \"{}\"\n", layout.secret);
     // List the other members, because a Sentinel would need ten seconds to discover them.
     for (const auto& other : layout.sites) {
         if (other.member.role == sentinelRole && &other != &site) {
@@ -93,7 +95,10 @@ LaunchSpec launchOf(const ClusterLayout& layout, NodeId id)
     if (isSentinel) {
         launch.command.emplace_back("--sentinel");
     }
-    launch.files["redis.conf"] = fmt::format("bind 127.0.0.1\nport {}\n", site.peerPort)
+    // Without a password, any local user could make Redis write files as the user who started it.
+    launch.files[std::string(passwordFile)] = layout.secret;
+    launch.files["redis.conf"] =
+        fmt::format("bind 127.0.0.1\nport {}\nrequirepass \"{}\"\n", site.peerPort, layout.secret)
         + (isSentinel ? sentinelConfiguration(layout, site) : serverConfiguration(layout, site));
     launch.identities = {Address{"127.0.0.1", site.proxyPort}.text(),
                          Address{"127.0.0.1", site.clientPort}.text()};

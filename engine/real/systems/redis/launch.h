@@ -11,6 +11,7 @@ namespace lightcone::real::systems::redis {
 
 constexpr std::string_view sentinelRole = "monitor";
 constexpr std::string_view serverProgram = "redis-server";
+constexpr std::string_view passwordFile = "password"; ///< in each member's folder
 
 /// Returns the servers n1, n2, …, of which n1 starts as the primary, and then the Sentinels s1, s2,
 /// ….

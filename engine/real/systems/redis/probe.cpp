@@ -160,6 +160,7 @@ private:
                                   std::move(status.others),
                                   m_instance,
                                   std::move(status.changes)};
+        memberStatus.alias = m_connection.peer();
         for (const auto& alarm : status.state.alarms) {
             memberStatus.symptoms.push_back({"alarm", "", alarm, alarm});
         }

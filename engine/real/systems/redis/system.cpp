@@ -7,6 +7,8 @@
 #include "engine/real/systems/redis/status.h"
 #include "engine/real/systems/redis/write_tracker.h"
 
+#include <fmt/format.h>
+
 namespace lightcone::real::systems::redis {
 
 namespace {
@@ -14,6 +16,13 @@ namespace {
 bool hasRole(const describe::Value& state, std::string_view role)
 {
     return state.exists() && state.find("role")->name() == role;
+}
+
+ConnectionConfig loginAt(const ClusterLayout& layout, NodeId id)
+{
+    return {.address = {"127.0.0.1", layout.siteOf(id).clientPort},
+            .password = layout.secret,
+            .isOurs = true};
 }
 
 class Redis final : public System
@@ -39,6 +48,12 @@ public:
         return membersOf(describe::fromValue<Parameters>(parameters).value());
     }
 
+    [[nodiscard]] std::string connectCommand(const MemberSite& site) const override
+    {
+        return fmt::format("REDISCLI_AUTH=$(cat {}) redis-cli -p {}",
+                           site.shellPathOf(passwordFile), site.clientPort);
+    }
+
     [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override
     {
         return launchOf(layout, id);
@@ -60,6 +75,18 @@ public:
                                                MemberResolver resolve) const override
     {
         return makeProbe(loop, contact, std::move(resolve));
+    }
+
+    [[nodiscard]] std::unique_ptr<Client> clientAt(IoLoop& loop, const ClusterLayout& layout,
+                                                   NodeId id) const override
+    {
+        return makeClient(loop, loginAt(layout, id));
+    }
+
+    [[nodiscard]] std::unique_ptr<Probe> probeAt(IoLoop& loop, const ClusterLayout& layout,
+                                                 NodeId id, MemberResolver resolve) const override
+    {
+        return makeProbe(loop, loginAt(layout, id), std::move(resolve));
     }
 
     [[nodiscard]] std::unique_ptr<Checker> checker(const ClusterLayout& layout) const override

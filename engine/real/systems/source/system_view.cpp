@@ -115,6 +115,7 @@ session::LiveNode liveNodeOfSystem(const node::Member& member, const RunReport& 
     const auto& known = report.members[member.id.value - 1];
     session::LiveNode node{member.id, member.name,
                            known.address.port != 0 ? known.address.text() : ""};
+    node.connectCommand = report.over ? "" : known.connectCommand;
     if (report.over || known.life == trace::Life::Crashed) {
         node.state = State::Ended;
         node.why = "its process has ended";

@@ -32,6 +32,12 @@ std::vector<Credentials> credentialsToTry(std::vector<Credentials> tries, const 
     return tries;
 }
 
+/// The user may be given as "user:password", as for etcdctl.
+bool holdsPassword(const Credentials& login)
+{
+    return !login.password.empty() || login.user.contains(':');
+}
+
 /// The credentials of an address, completed by those of the plan.
 std::vector<Credentials> loginsOf(Credentials own, const Credentials& usual,
                                   Discovery::LoginPolicy logins)
@@ -85,7 +91,9 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, LoginPolic
     const bool usually = !m_plan.caCertificate.empty() || !m_plan.certificate.empty()
         || !m_plan.serverName.empty()
         || std::ranges::any_of(endpoints, [](const auto& each) { return each.tls == true; });
+    m_hasPassword = holdsPassword(m_plan.credentials) || !m_plan.otherPassword.empty();
     for (const auto& each : endpoints) {
+        m_hasPassword = m_hasPassword || holdsPassword(each.credentials) || each.hasPasswordFile;
         const bool secure = each.tls.value_or(usually);
         m_insistsOnTls = m_insistsOnTls || secure;
         ConnectionConfig contact{.address = {each.host, each.port},
@@ -93,8 +101,10 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, LoginPolic
                                  .scheme = each.scheme,
                                  .resource = each.resource,
                                  .options = each.options};
-        dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins))
-            .isFromUser = true;
+        auto& line =
+            dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins));
+        line.isFromUser = true;
+        line.verifiesWithOwnCa = each.verifiesWithOwnCa;
     }
     return {};
 }
@@ -181,6 +191,7 @@ void Discovery::onResponse(PolledAddress& line, MemberStatus status, Instant ask
     if (!assign(line, *known)) {
         return;
     }
+    takeAlias(status.alias, *known);
     status.others.resize(std::min(status.others.size(), maxIdentities));
     known->instance = std::move(status.instance);
     known->state = std::move(status.state);
@@ -221,6 +232,17 @@ Discovery::TrackedMember* Discovery::identify(const MemberStatus& status)
         m_identities.emplace(status.self.identity, &*same);
     }
     return &*same;
+}
+
+/// Lets a member that the user gave by name be recognised where others name it by number.
+void Discovery::takeAlias(const std::string& alias, TrackedMember& member)
+{
+    const auto* other = findByIdentity(alias);
+    const bool isFree = other != nullptr ? other->why == trace::noAddressReason
+                                         : m_identities.size() < maxIdentities;
+    if (!alias.empty() && isFree) {
+        m_identities[alias] = &member;
+    }
 }
 
 /// Makes `line` the address at which the member is polled, and returns true, unless the member has
@@ -324,13 +346,17 @@ void Discovery::discoverMember(const ReportedMember& other, const PolledAddress&
     if (there != m_addresses.end() && there->known == nullptr && !there->expected) {
         there->expected = other;
     } else if (there == m_addresses.end() && m_plan.findsMembers && other.address.port != 0) {
+        if (own != nullptr) {
+            close(*own); // the member has a new address
+        }
+        if (m_hasPassword && !isCertified(other, from)) {
+            leaveUnpolled(other, known);
+            return;
+        }
         const auto waiting = std::ranges::count(m_addresses, false, &PolledAddress::settled);
         if (known == nullptr && m_known.size() + static_cast<std::size_t>(waiting) >= maxMembers) {
             m_full = m_full || waiting == 0;
             return;
-        }
-        if (own != nullptr) {
-            close(*own); // the member has a new address
         }
         // Try the most likely login first, because each wrong password appears in the member's log.
         std::vector<Credentials> first{from.poller->credentials()};
@@ -340,11 +366,33 @@ void Discovery::discoverMember(const ReportedMember& other, const PolledAddress&
         auto contact = from.poller->contact();
         contact.address = other.address;
         contact.tls = other.tls || m_insistsOnTls ? m_tls : nullptr;
-        dial(std::move(contact), std::move(first)).expected = other;
+        auto& line = dial(std::move(contact), std::move(first));
+        line.expected = other;
+        line.verifiesWithOwnCa = from.verifiesWithOwnCa;
     } else if (auto* absent = known == nullptr ? add(other) : nullptr) {
         setUnreachable(*absent,
                        m_plan.findsMembers ? "it has no address of its own"
                                            : std::string(trace::noAddressReason));
+    }
+}
+
+/// Returns true if a connection to the member opens only with a certificate of the user's own CA.
+/// The machine's CAs do not count, because they certify any host for its owner.
+bool Discovery::isCertified(const ReportedMember& other, const PolledAddress& from) const
+{
+    const bool isSocket = other.address.isPath() || other.address.host.starts_with('@');
+    return !isSocket
+        && from.verifiesWithOwnCa.value_or((other.tls || m_insistsOnTls)
+                                           && !m_plan.caCertificate.empty());
+}
+
+/// Lists a member that must not get the password. A given address that has not responded yet may be
+/// the same member under another name, so a new member waits for a later poll.
+void Discovery::leaveUnpolled(const ReportedMember& other, TrackedMember* known)
+{
+    if (auto* member = known == nullptr && isSettled() ? add(other) : known) {
+        member->firstReport.address = other.address;
+        setUnreachable(*member, std::string(trace::noAddressReason));
     }
 }
 
@@ -493,6 +541,11 @@ std::vector<trace::Symptom> Discovery::symptoms() const
         if (!known.responds && !known.left && known.why != trace::noAddressReason) {
             all.push_back(
                 {trace::unreachedSymptom, name, "", name + " is not reached: " + known.why});
+        } else if (!known.responds && !known.left && m_plan.findsMembers) {
+            all.push_back({"notPolled", name, "",
+                           fmt::format("{}; to poll it with your password, add {} to the addresses",
+                                       name, known.firstReport.address.text()),
+                           trace::Symptom::Level::Unwatched});
         }
         for (const auto& each : known.symptoms) {
             const auto* peer = findByIdentity(each.peer);

@@ -98,6 +98,7 @@ private:
     struct PolledAddress
     {
         bool isFromUser = false;
+        std::optional<bool> verifiesWithOwnCa{}; ///< see Endpoint
         TrackedMember* known = nullptr;
         std::optional<ReportedMember> expected{};
         bool settled = false;
@@ -113,6 +114,9 @@ private:
     TrackedMember* identify(const MemberStatus&);
     bool assign(PolledAddress&, TrackedMember&);
     void discoverMember(const ReportedMember&, const PolledAddress& from);
+    [[nodiscard]] bool isCertified(const ReportedMember&, const PolledAddress& from) const;
+    void leaveUnpolled(const ReportedMember&, TrackedMember* known);
+    void takeAlias(const std::string& alias, TrackedMember&);
     void takeReport(const ReportedMember&, const TrackedMember& reporter);
     void ageReportsOf(const TrackedMember& reporter) const;
     void expireUnreported();
@@ -135,6 +139,7 @@ private:
     TlsPtr m_tls;
     /// True if a given address uses TLS, so all discovered addresses must too.
     bool m_insistsOnTls = false;
+    bool m_hasPassword = false; ///< true if any login may send a password
     std::list<TrackedMember> m_known;
     std::map<std::string, TrackedMember*, std::less<>> m_identities;
     std::uint32_t m_numbered = 0;

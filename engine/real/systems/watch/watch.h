@@ -35,6 +35,11 @@ struct Endpoint
     std::string scheme{};
     std::string resource{}; ///< the part after the address and a slash: a database or a page
     std::map<std::string, std::string> options{}; ///< the part after a '?', without the credentials
+
+    // For a client library that reads its own settings; see ClientConventions::complete.
+    bool hasPasswordFile = false; ///< true if the library may find a password by itself
+    /// Whether the library accepts only servers that the user's own CA certifies.
+    std::optional<bool> verifiesWithOwnCa{};
 };
 
 /// The user's settings for watching a cluster. The plan holds secrets, so it is never stored.
@@ -51,7 +56,9 @@ struct WatchPlan
     Credentials credentials{};
     std::string otherPassword{}; ///< for members that have their own password, such as Sentinels
     std::string group{}; ///< the group that the Sentinels monitor; if empty, their first group
-    bool findsMembers = true; ///< if true, the members that other members name are polled too
+    /// If true, the members that other members name are polled too. With a password, that needs
+    /// the user's own CA to certify them.
+    bool findsMembers = true;
 
     Duration interval = std::chrono::milliseconds(500);
     Duration timeout = std::chrono::seconds(3); ///< for each response

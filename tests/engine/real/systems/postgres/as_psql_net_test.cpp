@@ -3,6 +3,7 @@
 #include "engine/real/systems/postgres/postgres.h"
 #include "engine/real/systems/postgres/sql_connection.h"
 #include "engine/real/systems/proxy/run.h"
+#include "engine/trace/silence.h"
 #include "tests/engine/real/systems/direct_cluster.h"
 #include "tests/engine/real/systems/watch/foreign.h"
 #include "tests/engine/real/systems/watch/variables.h"
@@ -204,6 +205,25 @@ TEST_F(PostgresAsPsql, ConnectsOrRefusesInEachWay)
     const auto set = with("PGSERVICE=shop PGSSLMINPROTOCOLVERSION=none PGREQUIREAUTH=gss "
                           "PGSSLROOTCERT=system PGSSLNEGOTIATION=direct PGSSLCERTMODE=require");
     EXPECT_EQ(ask("SELECT current_database()", 0), "postgres") << "ours ignore the variables";
+}
+
+TEST_F(PostgresAsPsql, DialsNoFoundMemberWithAPasswordThatItsCaDoesNotProtect)
+{
+    writePrivate(foreign.path(".pgpass"), "*:*:*:ann:sesame\n");
+    const std::vector<std::pair<std::string, std::string>> ways{
+        {"", "{uri}"},
+        {"", "{uri}?sslmode=require"},
+        {"PGPASSWORD=sesame", "postgresql://ann@127.0.0.1:{port}"},
+        {"", "postgresql://ann@127.0.0.1:{port}"}};
+    for (const auto& [variables, address] : ways) {
+        const auto set = with(variables);
+        const auto watched = watch(address, true).value();
+        until([&] { return watched->snapshot().nodes.size() == 2; });
+        EXPECT_THAT(watched->snapshot().nodes,
+                    testing::Contains(testing::Field(&session::LiveNode::why,
+                                                     std::string(trace::noAddressReason))))
+            << address;
+    }
 }
 
 TEST_F(PostgresAsPsql, KeepsTlsForAFoundMemberAndALaterSession)

@@ -1,13 +1,16 @@
 #include "engine/analysis/checkers/linearizability/outside_writes.h"
 #include "engine/analysis/query/query.h"
+#include "engine/describe/text.h"
 #include "engine/real/support/hosting/acts.h"
 #include "engine/real/systems/http/http_client.h"
 #include "engine/real/systems/proxy/run.h"
 #include "engine/real/systems/redis/command_connection.h"
+#include "tests/engine/real/systems/watch/foreign.h"
 
 #include <gmock/gmock.h>
 
 #include <csignal>
+#include <fstream>
 
 /// Started clusters, and a person with etcdctl or redis-cli.
 namespace lightcone::real::systems {
@@ -38,6 +41,18 @@ protected:
     [[nodiscard]] const trace::Trace& events() const { return *run->states()->trace(); }
     [[nodiscard]] EventId last() const { return EventId(events().size()); }
     [[nodiscard]] ConnectionConfig first() const { return {run->report().members.front().address}; }
+
+    [[nodiscard]] std::string connectCommand(std::size_t place = 0) const
+    {
+        return run->report().members[place].connectCommand;
+    }
+
+    static std::string shell(const std::string& line)
+    {
+        const Foreign files;
+        std::ofstream(files.path("line.sh")) << line << '\n';
+        return files.run("sh line.sh");
+    }
 
     void sees(const std::string& text)
     {
@@ -71,7 +86,10 @@ protected:
 
     std::string command(const std::vector<std::string_view>& words)
     {
-        redis::CommandConnection connection(run->loop(), first());
+        auto contact = first();
+        contact.password = shell(connectCommand().substr(0, connectCommand().find(" redis-cli"))
+                                 + "; printf %s $REDISCLI_AUTH");
+        redis::CommandConnection connection(run->loop(), contact);
         std::optional<std::string> text;
         connection.call(redis::commandOf(words), 1, std::chrono::seconds(60),
                         [&](const auto& answers) { text = answers.value().front().text; });
@@ -167,6 +185,41 @@ TEST_F(OtherClients, LeaveEtcdsOldestKeysOnTheBoardOrItsStoreUnknown)
     post("auth/user/grant", R"({"user":"root","role":"root"})");
     post("auth/enable", "{}");
     sees("n1.store == none and n1.age == 0s");
+}
+
+TEST_F(OtherClients, NeedAPasswordAtEachMemberOfRedisWhichIsInNoEventOrCommand)
+{
+    ASSERT_NO_FATAL_FAILURE(start("redis replicas=1 sentinels=1 chatter=true"));
+    request("put x 1");
+    sees("count(store.x == 1) == 2");
+    const auto password =
+        shell(connectCommand() + " config get requirepass | tail -1 | tr -d '\\n'");
+    ASSERT_GE(password.size(), 16U);
+    for (std::size_t i = 0; i < 3; ++i) {
+        const auto port = run->report().members[i].address.port;
+        EXPECT_THAT(shell(fmt::format("redis-cli -p {} ping", port)),
+                    testing::StartsWith("NOAUTH"));
+        EXPECT_EQ(shell(connectCommand(i) + " ping"), "PONG\n");
+        EXPECT_THAT(connectCommand(i), testing::Not(testing::HasSubstr(password)));
+    }
+    const auto process = redis::countIn(redis::infoValue(command({"INFO"}), "process_id"));
+    EXPECT_THAT(shell(fmt::format("cat /proc/{}/cmdline", process)),
+                testing::Not(testing::HasSubstr(password)));
+    trace::forEach(events(), EventId(1), last(), [&](EventId, const trace::Event& event) {
+        const auto text = event.payload ? describe::toText(event.payload->describe()) : "";
+        EXPECT_THAT(text,
+                    testing::Not(testing::AnyOf(testing::HasSubstr(password),
+                                                testing::HasSubstr("NOAUTH"))));
+    });
+}
+
+TEST_F(OtherClients, ReachHaproxysAdminOnlyThroughAPrivateSocket)
+{
+    ASSERT_NO_FATAL_FAILURE(start("haproxy backends=1"));
+    const auto socket = connectCommand().substr(connectCommand().find(":'") + 1);
+    EXPECT_EQ(shell(fmt::format("stat -c '%F %a' {0} \"$(dirname {0})\"", socket)),
+              "socket 600\ndirectory 700\n");
+    EXPECT_EQ(shell(fmt::format("grep -c stats \"$(dirname {})/haproxy.cfg\"", socket)), "1\n");
 }
 
 TEST_F(OtherClients, CauseNoViolationInRedis)

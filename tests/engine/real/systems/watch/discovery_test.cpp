@@ -1,5 +1,6 @@
 #include "engine/describe/described.h"
 #include "engine/real/systems/watch/discovery.h"
+#include "tests/engine/real/systems/watch/foreign.h"
 
 #include <gmock/gmock.h>
 
@@ -16,6 +17,7 @@ struct MadeUpServer
     std::string instance{};
     std::string password{};
     bool hangs = false;
+    std::string alias{};
 };
 
 class DiscoveryTest : public testing::Test
@@ -50,6 +52,9 @@ protected:
                                    {server.identity, "", "", m_contact.address},
                                    server.others,
                                    server.instance};
+                if (status) {
+                    status->alias = server.alias;
+                }
             }
             m_alarm.set({}, [done, status] { done(status); });
         }
@@ -241,11 +246,64 @@ TEST_F(DiscoveryTest, EachMemberGetsThePasswordThatItTakesAndNoneGetsItWithoutTl
     servers["a"].password = "in-the-url";
     servers["b"].password = "sentinels";
     plan.otherPassword = "sentinels";
+    const Foreign files;
+    files.certify("own");
+    plan.caCertificate = files.path("own.pem");
     begin("rediss://in-the-url@a:1");
     EXPECT_EQ(table(), "n1 a:1, n2 b:1, n3 c:1, n4 d:1 (refuses '[secret]')");
     for (const auto& each : contacts) {
         EXPECT_NE(each.second.tls, nullptr) << each.first;
     }
+}
+
+TEST_F(DiscoveryTest, WithoutOwnCaAPasswordGoesOnlyToGivenAddresses)
+{
+    const Foreign files;
+    files.certify("own");
+    const std::vector<WatchPlan> plans{
+        {.addresses = "a:1 b:1", .credentials = {"", "sesame"}},
+        {.addresses = "a:1 b:1", .credentials = {"root:sesame"}},
+        {.addresses = "a:1 b:1", .otherPassword = "sesame"},
+        {.addresses = "redis://:sesame@a:1 b:1"},
+        {.addresses = "rediss://:sesame@a:1 b:1"},
+        {.addresses = "rediss://:sesame@a:1 b:1", .serverName = "cluster"},
+        {.addresses = "redis://:sesame@a:1 redis://b:1", .caCertificate = files.path("own.pem")}};
+    makeThree();
+    for (const auto& each : plans) {
+        SCOPED_TRACE(each.addresses);
+        plan = each;
+        plan.interval = 2ms;
+        begin(plan.addresses);
+        awaitPolls("a");
+        EXPECT_EQ(polls["c"], 0);
+        ASSERT_EQ(discovery->nodes().size(), 3U);
+        EXPECT_EQ(discovery->nodes().back().address, "c:1");
+        EXPECT_THAT(discovery->symptoms(),
+                    testing::ElementsAre(testing::AllOf(
+                        testing::Field(&trace::Symptom::level, trace::Symptom::Level::Unwatched),
+                        testing::Field(&trace::Symptom::text, testing::HasSubstr("c:1")))));
+    }
+}
+
+TEST_F(DiscoveryTest, AMemberThatMovesDoesNotTakeThePasswordAlong)
+{
+    servers["a"] = {"a", {at("b", "2")}};
+    plan.credentials.password = "sesame";
+    begin("a:1");
+    servers["a"].others = {at("elsewhere", "2")};
+    until([&] { return discovery->nodes().back().address == "elsewhere:1"; });
+    EXPECT_EQ(polls.size(), 1U);
+}
+
+TEST_F(DiscoveryTest, AMemberThatIsGivenByNameIsNotListedAgainByNumber)
+{
+    servers["a"] = {.identity = "a", .others = {at("numberOfB")}, .alias = "numberOfA"};
+    servers["b"] = {.identity = "b", .others = {at("numberOfA")}, .alias = "numberOfB"};
+    plan.credentials.password = "sesame";
+    begin("a:1 b:1");
+    awaitPolls("a");
+    EXPECT_EQ(table(), "n1 a:1, n2 b:1");
+    EXPECT_THAT(discovery->symptoms(), testing::IsEmpty());
 }
 
 TEST_F(DiscoveryTest, AServerNameImpliesTls)

@@ -202,7 +202,7 @@ TEST_F(WatchedElsewhere, EtcdGetsNoEntryFromUsAndShowsItsAlarm)
     EXPECT_TRUE(says("No member responds at " + unused + "."));
 }
 
-TEST_F(WatchedElsewhere, ASentinelLeadsToRedisWhichIsOnlyRead)
+TEST_F(WatchedElsewhere, ASentinelAndRedisAreOnlyReadAtGivenAddresses)
 {
     const auto ports = Foreign::ports(3);
     const std::string secured = "requirepass open-sesame\nmasterauth open-sesame\n"
@@ -235,8 +235,17 @@ TEST_F(WatchedElsewhere, ASentinelLeadsToRedisWhichIsOnlyRead)
     EXPECT_THAT(whyNotConnect(), testing::HasSubstr("no group bank"));
     plan.group = "shop";
     connect();
+    EXPECT_TRUE(until([&] { return run->snapshot().symptoms.size() == 2; }));
+    EXPECT_THAT(
+        run->snapshot().symptoms,
+        testing::Each(testing::Field(&trace::Symptom::level, trace::Symptom::Level::Unwatched)));
+    EXPECT_THAT(foreign.run(cli(0) + "client list"),
+                testing::Not(testing::HasSubstr("user=watch")));
+    plan.addresses += fmt::format(" localhost:{} 127.0.0.1:{}", ports[0], ports[1]);
+    connect();
     ASSERT_TRUE(sees("count(role == primary) == 1 and count(role == backup and keys == 1) == 1 "
                      "and count(role == monitor) == 1"));
+    EXPECT_EQ(run->snapshot().nodes.size(), 3U) << "localhost is the Sentinel's 127.0.0.1";
     EXPECT_EQ(foreign.run(cli(0) + "acl log"), "\n") << "it has tried nothing but INFO";
     for (const auto* line : {"crash n1", "cut n1 n2", "request put x 1", "heal"}) {
         EXPECT_THAT(run->whyNot(line).value_or(""), testing::HasSubstr("only reads"));
@@ -492,6 +501,7 @@ TEST_F(WatchedElsewhere, EtcdWithPasswordsIsReadByAnyUserAndWithoutAQuorum)
     foreign.run(control + "user grant-role root root");
     ASSERT_TRUE(foreign.runUntil(control + "auth enable", "Enabled"));
     plan.credentials = {"ann", "own-sesame"};
+    plan.addresses += fmt::format(",127.0.0.1:{}", ports[1]);
     connect();
     ASSERT_TRUE(sees("count(role == leader) == 1 and count(role == follower) == 1"));
     foreign.servers.erase(ports[1]);

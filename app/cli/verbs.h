@@ -12,7 +12,7 @@ constexpr int exitSuccess = 0;
 constexpr int exitFailed = 1; ///< an expectation failed, a replay differed, or a history is not
                               ///< linearizable
 constexpr int exitBadInput = 2; ///< wrong usage or input
-constexpr int exitUndecided = 3; ///< not checked within the time or memory limit
+constexpr int exitUndecided = 3; ///< neither a success nor a failure was shown
 constexpr int exitTestBadInput = 254; ///< replaces exitBadInput for `test`, as in `maelstrom test`
 
 using Arguments = std::vector<std::string>;

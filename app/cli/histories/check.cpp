@@ -5,6 +5,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/open_run.h"
+#include "app/cli/scenarios/outcome.h"
 #include "engine/analysis/checkers/linearizability/outside_writes.h"
 #include "engine/session/native/memory_limit.h"
 #include "engine/trace/parsed_number.h"
@@ -12,7 +13,6 @@
 #include <boost/lexical_cast/try_lexical_convert.hpp>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <cmath>
 #include <fmt/format.h>
@@ -58,27 +58,6 @@ std::size_t bytesOf(const std::string& text)
         }
     }
     refuse("expected --memory with a size like 500MB or 4GB, found '" + text + "'");
-}
-
-int statusOf(VerdictStatus finding)
-{
-    switch (finding) {
-    case VerdictStatus::Holds:
-    case VerdictStatus::Suspect:
-        return exitSuccess;
-    case VerdictStatus::Violated:
-        return exitFailed;
-    case VerdictStatus::NotChecked:
-        break;
-    }
-    return exitUndecided;
-}
-
-/// Returns the more severe exit status. A failed check outranks an unfinished one.
-int worseOf(int one, int other)
-{
-    constexpr std::array bySeverity{exitSuccess, exitUndecided, exitFailed, exitBadInput};
-    return *std::max(std::ranges::find(bySeverity, one), std::ranges::find(bySeverity, other));
 }
 
 /// Returns the --initial options that would make a non-linearizable history linearizable, or an
@@ -235,10 +214,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         std::cout << (requested.several ? path + ": " : "");
         print(report);
     }
-    const auto status = report.result.status;
-    return input.damaged                               ? exitBadInput
-        : hasGaps && status != VerdictStatus::Violated ? exitUndecided
-                                                       : statusOf(status);
+    return input.damaged ? exitBadInput : exitStatusOf(report.status());
 }
 
 /// Reads the options for checking a history. --model and --initial imply the linearizability

@@ -141,19 +141,20 @@ void printEvidence(const CheckReport& report)
     }
 }
 
-std::string_view word(VerdictStatus finding)
+/// Returns the value of the key `verdict`. It is null if no search could have decided.
+boost::json::value jsonOfVerdict(VerdictStatus finding, bool isCheckable)
 {
     switch (finding) {
     case VerdictStatus::Holds:
-        return "linearizable";
+        return isCheckable ? boost::json::value("linearizable") : nullptr;
     case VerdictStatus::Violated:
         return "impossible";
     case VerdictStatus::Suspect:
         return "suspect";
     case VerdictStatus::NotChecked:
-        return "gaveUp";
+        break;
     }
-    return "";
+    return isCheckable ? boost::json::value("gaveUp") : nullptr;
 }
 
 boost::json::value toJson(const analysis::history::Datum& datum)
@@ -195,12 +196,15 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
 {
     const auto& history = input.history;
     out.begin('{');
-    writeMembers({{"key", analysis::history::plainTextOf(key.key)},
-                  {"verdict", word(key.status)},
-                  {"operations", key.operations},
-                  {"answered", key.completed}},
-                 out);
-    if (key.status == VerdictStatus::NotChecked) {
+    writeMembers(
+        {{"key", analysis::history::plainTextOf(key.key)},
+         {"verdict", jsonOfVerdict(key.status, key.isObserved && key.whyUncheckable.empty())},
+         {"operations", key.operations},
+         {"answered", key.completed}},
+        out);
+    if (!key.whyUncheckable.empty()) {
+        writeMembers({{"why", key.whyUncheckable}}, out);
+    } else if (key.status == VerdictStatus::NotChecked) {
         writeMembers({{"lacked", key.hitMemoryLimit ? "memory" : "time"}}, out);
     }
     if (key.culprit) {
@@ -266,7 +270,10 @@ void print(const CheckReport& report)
         std::cout << "  " << report.disagreement << '\n';
     }
     for (const auto& key : result.keys) {
-        if (key.status == VerdictStatus::NotChecked) {
+        if (!key.whyUncheckable.empty()) {
+            std::cout << fmt::format("  not checked: {}: {}\n", nameOf(report, key),
+                                     key.whyUncheckable);
+        } else if (key.status == VerdictStatus::NotChecked) {
             std::cout << fmt::format("  not checked {}: {}, {}\n",
                                      key.hitMemoryLimit ? "within " + report.memory + " of memory"
                                                         : "within the timeout",
@@ -279,8 +286,10 @@ void print(const CheckReport& report)
 void writeJson(const CheckReport& report, JsonStream& out)
 {
     const auto counts = count(report.input.history);
+    const bool isCheckable = analysis::checkers::observesAnyValue(report.input.history)
+        && report.result.whyUncheckable().empty();
     out.begin('{');
-    writeMembers({{"verdict", word(report.result.status)},
+    writeMembers({{"verdict", jsonOfVerdict(report.result.status, isCheckable)},
                   {"standing", nameOf(report.status())},
                   {"file", report.input.name},
                   {"model", analysis::checkers::nameOf(report.model)},

@@ -38,10 +38,10 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
     const auto& verdict = checked.verdict;
     std::cout << fmt::format(
         "{}: {}{}\n",
-        status == exitSuccess ? (
-            checked.status() == analysis::checkers::VerdictStatus::Holds ? "passed" : "not checked")
-            : status == exitFailed ? "FAILED"
-                                   : "undecided",
+        status == exitSuccess           ? "passed"
+            : status == exitFailed      ? "FAILED"
+            : verdict.undecided.empty() ? "not checked"
+                                        : "undecided",
         checked.workload, checked.isolation ? fmt::format(", {}", nameOf(*checked.isolation)) : "");
     std::map<std::string_view, std::size_t> counts;
     std::size_t hidden = 0;
@@ -66,7 +66,7 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
         std::cout << "  " << sentence << '\n';
     }
     for (const auto& each : checked.verdicts()) {
-        if (status == exitSuccess
+        if (status != exitFailed && verdict.undecided.empty()
             && each.status() == analysis::checkers::VerdictStatus::NotChecked) {
             std::cout << fmt::format("  not checked: {}: {}\n", each.rule, each.text);
         }
@@ -127,8 +127,9 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
 {
     const auto& verdict = checked.verdict;
     const int status = !verdict.violations.empty() ? exitFailed
-        : verdict.undecided.empty()                ? exitSuccess
-                                                   : exitUndecided;
+        : verdict.undecided.empty() && checked.status() == analysis::checkers::VerdictStatus::Holds
+        ? exitSuccess
+        : exitUndecided;
     if (json == nullptr) {
         printWorkload(checked, status);
         return status;
@@ -160,7 +161,10 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
                                     {"rules", std::move(rules)},
                                     {"operations", checked.operations},
                                     {"summary", verdict.summary},
-                                    {"undecided", verdict.undecided},
+                                    {"undecided",
+                                     status == exitUndecided && verdict.undecided.empty()
+                                         ? "nothing was examined"
+                                         : verdict.undecided},
                                     {"breaches", std::move(violations)},
                                     {"remarks", std::move(remarks)}});
     return status;

@@ -343,6 +343,11 @@ int checkLogs(std::span<const real::logs::InputFile> inputs, const Options& give
         status = log.has(VerdictStatus::Violated) || doubts ? exitFailed : status;
     }
     std::cout << (given.has("json") ? prettyJson(json) : "");
+    const auto hasEvidence = [](const CheckedLog& log) { return log.has(VerdictStatus::Holds); };
+    if (status == exitSuccess && given.has("strict") && std::ranges::none_of(logs, hasEvidence)) {
+        given.warn("undecided: the logs have no evidence for any check or expectation");
+        return exitUndecided;
+    }
     return status;
 }
 
@@ -383,8 +388,9 @@ int importLogs(const Arguments& arguments)
                                               "[within 5s]', or a QUERY that must hold at the end")(
         "expect-file", options::value<std::vector<std::string>>(),
         "a file with one expectation per line")(
-        "strict", "also fail on a suspect invariant, or on an expectation that was not checked")(
-        "unread", "list the lines that were not recognised")(
+        "strict",
+        "also fail on a suspect invariant, on an expectation that was not checked, or if nothing "
+        "was checked")("unread", "list the lines that were not recognised")(
         "propose", "only print the mapping that would be used for a text log")(
         "json", "print a JSON array with one object per run");
     addLogOptions(given);

@@ -14,6 +14,7 @@
 #include "engine/real/support/hosting/saving.h"
 #include "engine/trace/parsed_number.h"
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fmt/format.h>
@@ -172,11 +173,6 @@ real::programs::ProgramSettings hostSettings(const Options& given)
     return settings;
 }
 
-bool isUnknown(const real::programs::ProgramRunResult& run, const ReportOptions& reporting)
-{
-    return reporting.needsProof && run.passed() && !run.verdict.undecided.empty();
-}
-
 void printFigures(const real::programs::ProgramRunResult& run)
 {
     const auto& figures = run.metrics;
@@ -222,13 +218,11 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
 {
     const auto& run = *reported.run;
     const auto& violations = run.verdict.violations;
-    std::cout << fmt::format("{}: {} with {}: {}\n",
-                             isUnknown(run, reporting)  ? "UNKNOWN"
-                                 : !run.passed()        ? "FAILED"
-                                 : run.counts.sent == 0 ? "not checked, because no request was sent"
-                                                        : "passed",
+    const auto outcome = outcomeOfPrograms(settings, run);
+    const bool isUnknown = reporting.saysUnknown && outcome.exitStatus() == exitUndecided;
+    std::cout << fmt::format("{}: {} with {}: {}\n", isUnknown ? "UNKNOWN" : outcome.label(),
                              settings.workload->name, language::counted(settings.nodes, "node"),
-                             settings.program.text());
+                             run.trace->about().card.title);
     if (!run.problem.empty()) {
         std::cout << "  " << run.problem << '\n';
     }
@@ -248,9 +242,7 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
     if (!run.verdict.summary.empty()) {
         std::cout << "  " << run.verdict.summary << '\n';
     }
-    if (!run.verdict.undecided.empty()) {
-        std::cout << "  this run is undecided: " << run.verdict.undecided << '\n';
-    }
+    outcome.printReason();
     for (const auto& remark : run.verdict.remarks) {
         std::cout << fmt::format("  note: {}{}\n", remark.text,
                                  eventLocationText(*run.trace, remark.event));
@@ -281,11 +273,12 @@ boost::json::object toJson(const real::programs::ProgramSettings& settings,
     for (const auto& violation : run.verdict.violations) {
         violations.push_back(violationJson(violation));
     }
+    const auto outcome = outcomeOfPrograms(settings, run);
     boost::json::object report{{"workload", settings.workload->name},
-                               {"program", settings.program.text()},
+                               {"program", run.trace->about().card.title},
                                {"nodes", settings.nodes},
                                {"seed", settings.seed},
-                               {"good", run.passed() && !isUnknown(run, reporting)},
+                               {"good", outcome.hasPassed()},
                                {"problem", run.problem},
                                {"summary", run.verdict.summary},
                                {"breaches", std::move(violations)},
@@ -296,7 +289,7 @@ boost::json::object toJson(const real::programs::ProgramSettings& settings,
                                  {"unknown", run.counts.unknown}}},
                                {"messages", {{"sent", run.messages}, {"lost", run.lost}}},
                                {"events", run.trace->size()},
-                               {"undecided", run.verdict.undecided},
+                               {"undecided", outcome.hasFailed ? "" : outcome.undecided},
                                {"remarks", std::move(remarks)},
                                {"figures", jsonOfFigures(run.metrics)}};
     if (reporting.record) {
@@ -337,6 +330,23 @@ ReportedRun runPrograms(const real::programs::ProgramSettings& settings,
 }
 
 } // namespace
+
+RunOutcome outcomeOfPrograms(const real::programs::ProgramSettings& settings,
+                             const real::programs::ProgramRunResult& run)
+{
+    using scenario::interpreter::LineReport;
+    RunOutcome outcome{!run.passed(), run.verdict.undecided};
+    if (outcome.undecided.empty()) {
+        outcome.undecided = undecidedExpectation(settings.scenario, run.lines);
+    }
+    const bool hasMetExpectation = std::ranges::any_of(run.lines, [](const LineReport& line) {
+        return line.isExpectation && line.status == LineReport::Status::Passed;
+    });
+    if (outcome.undecided.empty() && run.counts.sent == 0 && !hasMetExpectation) {
+        outcome.undecided = "no request was sent";
+    }
+    return outcome;
+}
 
 int hostNodes(const Arguments& arguments)
 {
@@ -388,7 +398,8 @@ int runAndReport(const real::programs::ProgramSettings& settings, const Options&
 {
     const auto record = given.find("record");
     checkOutputs(settings, given, record);
-    return required(reportRun(settings, given, {record}).run).passed() ? exitSuccess : exitFailed;
+    return outcomeOfPrograms(settings, required(reportRun(settings, given, {record}).run))
+        .exitStatus();
 }
 
 int hostScenario(scenario::parser::Scenario scenario,
@@ -399,19 +410,20 @@ int hostScenario(scenario::parser::Scenario scenario,
     checkOutput(record, settings.program, "--record");
     const auto reported = runPrograms(settings, record);
     const auto run = required(reported.run);
+    const auto outcome = outcomeOfPrograms(settings, run);
     if (rows == nullptr) {
         print(settings, reported);
-        return run.passed() ? exitSuccess : exitFailed;
+        return outcome.exitStatus();
     }
     auto row = toJson(settings, reported);
     row["scenario"] = settings.scenario.file;
     row["title"] = settings.scenario.title;
     row["protocol"] = settings.scenario.cluster.protocol;
-    row["passed"] = run.passed();
+    row["passed"] = outcome.hasPassed();
     row["lines"] = jsonOfLines(run.lines);
     row["failures"] = jsonOfFailures(failuresOf(run.lines));
     rows->push_back(std::move(row));
-    return run.passed() ? exitSuccess : exitFailed;
+    return outcome.exitStatus();
 }
 
 } // namespace lightcone::cli

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
+#include "app/cli/scenarios/outcome.h"
 #include "engine/real/programs/run.h"
 #include "engine/real/programs/search/search.h"
 #include "engine/scenario/parser/scenario.h"
@@ -13,10 +14,13 @@
 
 namespace lightcone::cli {
 
+RunOutcome outcomeOfPrograms(const real::programs::ProgramSettings&,
+                             const real::programs::ProgramRunResult&);
+
 struct ReportOptions
 {
     std::optional<std::string> record{};
-    bool needsProof = false; ///< true if a run that proves nothing must not be reported as passed
+    bool saysUnknown = false; ///< true if an undecided run gets Maelstrom's word
 };
 
 struct ReportedRun

@@ -217,10 +217,10 @@ int testOnce(const Options& given, const real::programs::ProgramSettings& settin
             << "To open this run: lightcone " << real::programs::quotedWord(record) << std::endl;
     }
     const auto& run = reported.run;
-    return !run || !run->problem.empty()  ? testBroke
-        : !run->passed()                  ? exitFailed
-        : !run->verdict.undecided.empty() ? testUndecided
-                                          : exitSuccess;
+    return !run || !run->problem.empty()                 ? testBroke
+        : !run->passed()                                 ? exitFailed
+        : !outcomeOfPrograms(settings, *run).hasPassed() ? testUndecided
+                                                         : exitSuccess;
 }
 
 } // namespace

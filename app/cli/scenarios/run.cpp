@@ -5,6 +5,7 @@
 #include "app/cli/run_options.h"
 #include "app/cli/scenarios/grades.h"
 #include "app/cli/scenarios/line_output.h"
+#include "app/cli/scenarios/outcome.h"
 #include "app/cli/scenarios/scenario_input.h"
 #include "app/cli/systems/real_system.h"
 #include "engine/analysis/requests/failure_label.h"
@@ -59,7 +60,14 @@ std::string instantOf(const session::Recording& recording, EventId event)
     return event ? toText((*recording.trace)[event].at) : "";
 }
 
-void print(const session::Recording& recording)
+RunOutcome outcomeOfSimulation(const session::Recording& recording)
+{
+    const auto& runner = *recording.run;
+    return {!runner.failures().empty(),
+            undecidedExpectation(runner.plan().scenario, runner.report())};
+}
+
+void print(const session::Recording& recording, const RunOutcome& outcome)
 {
     const auto& runner = *recording.run;
     const auto& plan = runner.plan();
@@ -84,13 +92,13 @@ void print(const session::Recording& recording)
         }
     }
     printFailures(plan.scenario.file, runner.failures());
-    std::cout << fmt::format("  {}: {}, {}, trace {:016x}\n\n",
-                             runner.failures().empty() ? "passed" : "FAILED",
+    outcome.printReason();
+    std::cout << fmt::format("  {}: {}, {}, trace {:016x}\n\n", outcome.label(),
                              language::counted(recording.trace->size(), "event"),
                              toText(runner.now()), trace::traceHash(*recording.trace));
 }
 
-boost::json::object toJson(const session::Recording& recording)
+boost::json::object toJson(const session::Recording& recording, const RunOutcome& outcome)
 {
     const auto& runner = *recording.run;
     const auto& plan = runner.plan();
@@ -100,7 +108,7 @@ boost::json::object toJson(const session::Recording& recording)
     for (const auto& [card, verdict, recorded, pending] :
          evidence.markUntested(runner.monitor().checks())) {
         invariants.push_back(boost::json::object{{"name", card.name},
-                                                 {"holds", !verdict.isViolated()},
+                                                 {"holds", jsonOfHolds(verdict.status())},
                                                  {"standing", nameOf(verdict.status())},
                                                  {"examined", verdict.examined()},
                                                  {"event", recorded.value},
@@ -125,7 +133,8 @@ boost::json::object toJson(const session::Recording& recording)
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
             {"seed", plan.settings.seed},
-            {"passed", runner.failures().empty()},
+            {"passed", outcome.hasPassed()},
+            {"undecided", outcome.hasFailed ? "" : outcome.undecided},
             {"events", recording.trace->size()},
             {"nanoseconds", runner.now().time_since_epoch().count()},
             {"hash", fmt::format("{:016x}", trace::traceHash(*recording.trace))},
@@ -158,12 +167,13 @@ int runOne(const Options& given, const std::string& file, const RunOptions& requ
     if (requested.record) {
         required(session::saveRecording(recording, *requested.record, shown.progress()));
     }
+    const auto outcome = outcomeOfSimulation(recording);
     if (requested.json) {
-        rows.push_back(toJson(recording));
+        rows.push_back(toJson(recording, outcome));
     } else {
-        print(recording);
+        print(recording, outcome);
     }
-    return recording.run->failures().empty() ? exitSuccess : exitFailed;
+    return outcome.exitStatus();
 }
 
 RunOptions runOptionsOf(const Options& given)
@@ -221,9 +231,9 @@ int run(const Arguments& arguments)
     int status = exitSuccess;
     boost::json::array rows;
     for (const auto& file : files) {
-        status = std::max(status, runReportingErrors("run", [&] {
-                              return runOne(given, file, requested, rows);
-                          }));
+        status = worseOf(status, runReportingErrors("run", [&] {
+                             return runOne(given, file, requested, rows);
+                         }));
     }
     if (requested.json) {
         std::cout << prettyJson(rows);

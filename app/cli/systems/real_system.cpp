@@ -2,6 +2,7 @@
 
 #include "app/cli/long_work.h"
 #include "app/cli/scenarios/line_output.h"
+#include "app/cli/scenarios/outcome.h"
 #include "app/cli/search/find_programs.h"
 #include "engine/describe/utf8.h"
 #include "engine/language/plural.h"
@@ -23,6 +24,22 @@ std::string_view verdictStatusOfHistory(const real::systems::RunReport& report)
     return status == analysis::checkers::VerdictStatus::Holds   ? "linearizable"
         : status == analysis::checkers::VerdictStatus::Violated ? "not linearizable"
                                                                 : nameOf(status);
+}
+
+/// A history without a read has nothing to check, so the scenario's expectations alone decide.
+RunOutcome outcomeOfRealRun(const scenario::parser::Plan& plan,
+                            const real::systems::RunReport& report)
+{
+    RunOutcome outcome{!report.passed(), undecidedExpectation(plan.scenario, report.lines)};
+    if (!outcome.hasPassed() || !report.history || !report.history->applies) {
+        return outcome;
+    }
+    const auto& verdict = report.history->verdict;
+    if (verdict.status() != analysis::checkers::VerdictStatus::Holds && !verdict.isViolated()
+        && !verdict.isVacuous()) {
+        outcome.undecided = fmt::format("the history is {}", verdictLabel(verdict.status()));
+    }
+    return outcome;
 }
 
 void printRealRun(const scenario::parser::Plan& plan, const real::systems::RunReport& report)
@@ -58,7 +75,9 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::RunRe
     if (!report.problem.empty()) {
         std::cout << "  failed: " << report.problem << '\n';
     }
-    std::cout << fmt::format("  {}: {}, {}, on real {}\n\n", report.passed() ? "passed" : "FAILED",
+    const auto outcome = outcomeOfRealRun(plan, report);
+    outcome.printReason();
+    std::cout << fmt::format("  {}: {}, {}, on real {}\n\n", outcome.label(),
                              language::counted(trace.size(), "event"),
                              toText(trace[EventId(trace.size())].at), plan.about.card.title);
 }
@@ -69,21 +88,23 @@ boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
     boost::json::array invariants;
     for (std::size_t i = 0; i < report.verdicts.size(); ++i) {
         const auto& verdict = report.verdicts[i];
-        invariants.push_back(boost::json::object{
-            {"name", plan.about.card.invariants[i].name},
-            {"holds", verdict.status() == analysis::checkers::VerdictStatus::Holds},
-            {"standing", analysis::checkers::nameOf(verdict.status())},
-            {"examined", verdict.examined()},
-            {"event", verdict.event.value},
-            {"how", describe::asUtf8(verdict.text)}});
+        invariants.push_back(
+            boost::json::object{{"name", plan.about.card.invariants[i].name},
+                                {"holds", jsonOfHolds(verdict.status())},
+                                {"standing", analysis::checkers::nameOf(verdict.status())},
+                                {"examined", verdict.examined()},
+                                {"event", verdict.event.value},
+                                {"how", describe::asUtf8(verdict.text)}});
     }
     const auto& counts = report.requests;
     const auto history = report.history ? report.history->verdict : analysis::checkers::Verdict();
+    const auto outcome = outcomeOfRealRun(plan, report);
     return {{"scenario", plan.scenario.file},
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
             {"seed", plan.settings.seed},
-            {"passed", report.passed()},
+            {"passed", outcome.hasPassed()},
+            {"undecided", outcome.hasFailed ? "" : outcome.undecided},
             {"problem", report.problem},
             {"events", report.states->trace()->size()},
             {"lines", jsonOfLines(report.lines)},
@@ -130,7 +151,7 @@ int runRealSystem(scenario::parser::Scenario scenario,
         printRealRun(*plan->bound, report);
     }
     required(saved);
-    return report.passed() ? exitSuccess : exitFailed;
+    return outcomeOfRealRun(*plan->bound, report).exitStatus();
 }
 
 } // namespace lightcone::cli

@@ -79,7 +79,7 @@ TEST_F(CliTest, CheckFindsTheStaleReadOfARun)
     const auto shown = cli("show --where 'kind == reply' " + at("a.lightcone"));
     EXPECT_THAT(shown.out, HasSubstr("#" + std::to_string(culprit.at("reply").as_int64()) + " "));
     const auto healthy = cli("check " + at("election.scenario"));
-    EXPECT_EQ(healthy.status, 0) << healthy.err;
+    EXPECT_EQ(healthy.status, 3) << healthy.err;
     EXPECT_THAT(healthy.out, StartsWith("not checked: 1 operation by 1 process on 1 key"));
 }
 
@@ -149,7 +149,7 @@ TEST_F(CliTest, CheckWantsEvidence)
         "\xEF\xBB\xBF{:process \"a\", :type :invoke, :f :write, :value 1}\n"
         "{:process \"a\", :type :ok, :f :write, :value 1}\n");
     const auto writes = cli("check " + at("writes.edn"));
-    EXPECT_EQ(writes.status, 0) << writes.err;
+    EXPECT_EQ(writes.status, 3) << writes.err;
     EXPECT_THAT(writes.out, HasSubstr("\n  nothing was read: "));
 }
 

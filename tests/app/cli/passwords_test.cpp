@@ -1,3 +1,4 @@
+#include "engine/trace/formats/lightcone_file.h"
 #include "tests/app/cli/program.h"
 
 #include <boost/json/parse.hpp>
@@ -66,8 +67,38 @@ TEST_F(PasswordOutput, AProgramGetsItsPassword)
                              + at("node.sh") + " db://me:Zq@here " + secrets[1] + " " + secrets[2]);
     EXPECT_EQ(read("got"), "db://me:Zq@here");
     EXPECT_THAT(outcome.out + outcome.err, testing::Not(HasSubstr("Zq")));
-    EXPECT_THAT(std::string(boost::json::parse(outcome.out).at("program").as_string()),
-                HasSubstr("db://me:***@here"));
+    EXPECT_EQ(boost::json::parse(outcome.out).at("program"), "sh node.sh");
+}
+
+TEST_F(PasswordOutput, NoExportHasAProgramsArguments)
+{
+    put("echo.scenario",
+        "cluster program workload=echo nodes=1 time=100ms settle=0s "
+        "command=\"python3 " LIGHTCONE_SOURCE_DIR
+        "/resources/nodes/echo.py postgresql://me:Zq1Zq@db/shop -p Zq2Zq\"\n");
+    const auto expectClean = [&](const std::string& words) {
+        const auto outcome = cli(words);
+        EXPECT_EQ(outcome.status, 0) << words << outcome.err;
+        EXPECT_THAT(outcome.out + outcome.err, testing::Not(testing::ContainsRegex("Zq.Zq")))
+            << words;
+    };
+    expectClean("run --allow-program --json " + at("echo.scenario"));
+    expectClean("run --allow-program --record " + at("new.lightcone") + " " + at("echo.scenario"));
+    const auto opened = trace::formats::openLightcone(at("new.lightcone")).value();
+    auto about = opened.trace->about();
+    EXPECT_EQ(about.card.title, "python3 echo.py");
+    about.card.title += " -p Zq2Zq"; // as earlier releases have stored the title
+    const EventId last(opened.trace->size());
+    ASSERT_TRUE(
+        trace::formats::saveLightcone(at("old.lightcone"), *opened.trace->fork(last, about), last));
+    for (const auto* file : {"new.lightcone", "old.lightcone"}) {
+        for (const std::string format :
+             {"chrome", "csv", "json", "mermaid", "shiviz", "svg", "svg --picture overview",
+              "svg --request slowest", "html", "report"}) {
+            expectClean("export " + at(file) + " --to " + format);
+        }
+    }
+    expectClean("export " + at("new.lightcone") + " --to svg --picture slide");
 }
 
 TEST_F(PasswordOutput, OtherWordsStay)

@@ -73,9 +73,32 @@ TEST_F(RealSystemCli, CheckOnlySuspectsWhatAnotherClientMayHaveDone)
     run.read("x", {});
     EXPECT_EQ(checked("").status, 1);
     run.otherWrites("x", EventId(2));
-    EXPECT_EQ(checked("").status, 0);
+    EXPECT_EQ(checked("").status, 3);
     EXPECT_THAT(checked("").out, testing::StartsWith("suspect: get x gave nothing"));
     EXPECT_EQ(boost::json::parse(checked(" --json").out).at("verdict"), "suspect");
+}
+
+TEST_F(RealSystemCli, AStaleReadFailsTheRunUnlessTheScenarioExpectsIt)
+{
+    const auto statusOf = [&](const std::string& node, const std::string& before,
+                              const std::string& after) {
+        put("read.scenario",
+            "cluster redis replicas=1 sentinels=0 clientPatience=60s\ncut n1 n2\nrequest put x "
+            "1\nuntil replied\n"
+                + before + "request get x to " + node + "\nuntil replied\n" + after);
+        return with({}, "run --allow-program " + at("read.scenario")).status;
+    };
+    EXPECT_EQ(statusOf("n2", "", ""), 1) << read("out");
+    EXPECT_EQ(statusOf("n2", "", "expect broken\n"), 0) << read("out");
+    EXPECT_EQ(statusOf("n2",
+                       "ask \"What does n2 have?\"\n  choices \"1\" | \"nothing\"\n  answer "
+                       "\"nothing\"\n  when kind == reply\n  because \"It is cut off.\"\n",
+                       ""),
+              0)
+        << read("out") << read("err");
+    EXPECT_EQ(statusOf("n1", "", ""), 0) << read("out");
+    EXPECT_EQ(statusOf("n1", "", "expect broken\n"), 1) << read("out");
+    EXPECT_EQ(statusOf("n1", "", "expect eventually count(up) == 0\nstop\n"), 3) << read("out");
 }
 
 TEST_F(RealSystemCli, TakesValkeyWhereRedisIsMissing)

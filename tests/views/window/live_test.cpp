@@ -13,6 +13,8 @@
 #include "views/dialogs/connect/connect_dialog.h"
 #include "views/dialogs/connect/health_dialog.h"
 #include "views/dialogs/connect/recorder_dialog.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/dialogs/exports/offers.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/window/commands/opening/live_commands.h"
 #include "views/window/live_run_monitor.h"
@@ -20,7 +22,9 @@
 
 #include <QKeyEvent>
 #include <QMessageBox>
+#include <QPushButton>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <gmock/gmock.h>
@@ -211,6 +215,30 @@ TEST_F(RealNodes, TheFooterPromisesFaultsOnlyWhileANodeTakesThem)
         cluster.stop(NodeId(node));
     }
     EXPECT_TRUE(says("no node accepts injected faults"));
+}
+
+TEST_F(RealNodes, TheirExportsArePrivate)
+{
+    connectWindow();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.isOpen() && run.eventCount() > 0; }));
+    const QTemporaryDir files;
+    const dialogs::exports::ExportOfferFactory make(theme, run);
+    for (const auto& offer :
+         {make.eventsOffer(),
+          make.viewOffer({QStringLiteral("Lanes"), {}, render::SvgOptions{}})}) {
+        dialogs::exports::ExportDialog dialog(theme, run, {offer}, std::nullopt, nullptr);
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        const QSignalSpy written(&dialog, &dialogs::exports::ExportDialog::written);
+        const auto path = files.filePath("export." + offer.formats.front().extension);
+        dialog.findChildren<QLineEdit*>().back()->setText(path);
+        const auto buttons = dialog.findChildren<QPushButton*>();
+        auto* write = *std::ranges::find_if(buttons, &QPushButton::isDefault);
+        ASSERT_TRUE(testing_support::waitUntil([&] { return write->isEnabled(); }));
+        write->click();
+        ASSERT_TRUE(testing_support::waitUntil([&] { return !written.isEmpty(); }));
+        EXPECT_EQ(std::filesystem::status(path.toStdString()).permissions(),
+                  std::filesystem::perms(0600));
+    }
 }
 
 TEST_F(RealNodes, TrafficIsOneSwitch)

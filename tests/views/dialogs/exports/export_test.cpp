@@ -138,6 +138,15 @@ protected:
     std::unique_ptr<ExportDialog> dialog;
 };
 
+TEST_F(ExportTest, ASimulationsFileGetsTheOrdinaryPermissions)
+{
+    QFile ordinary(folder.filePath(QStringLiteral("ordinary")));
+    ASSERT_TRUE(ordinary.open(QIODevice::WriteOnly));
+    ASSERT_FALSE(written(QStringLiteral("view.png")).isEmpty());
+    EXPECT_EQ(QFile::permissions(folder.filePath(QStringLiteral("view.png"))),
+              ordinary.permissions());
+}
+
 TEST_F(ExportTest, WritesEveryEventOfTheRun)
 {
     chooseOffer("Events", "csv");

@@ -4,6 +4,7 @@
 #include "engine/session/watching/flight_recordings.h"
 #include "engine/session/watching/poll_recorder.h"
 #include "engine/trace/event_text.h"
+#include "engine/trace/origins.h"
 #include "tests/engine/real/systems/watch/foreign.h"
 
 #include <gmock/gmock.h>
@@ -152,6 +153,7 @@ TEST_F(PolledForLong, APartThatWasNeverFinishedHasAllStatesAndRoles)
 
 TEST_F(PolledForLong, PartsAreWholeAndTheOldestAreRemoved)
 {
+    about.origin = trace::watchedOrigin;
     settings.eventsPerPart = 50;
     settings.maxBytes = 40'000;
     begin();
@@ -163,6 +165,7 @@ TEST_F(PolledForLong, PartsAreWholeAndTheOldestAreRemoved)
     for (const auto& part : parts) {
         const auto opened = session::openRecording(part.path).value();
         EXPECT_EQ(opened.damage, std::nullopt);
+        EXPECT_EQ(std::filesystem::status(part.path).permissions(), std::filesystem::perms(0600));
         EXPECT_EQ(opened.trace->about().members.size(), part.path == parts[0].path ? 3U : 2U);
         expectTrueTimes(*opened.trace, *opened.states);
     }

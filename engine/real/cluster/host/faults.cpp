@@ -138,21 +138,13 @@ Result<std::vector<std::uint32_t>> LinkFaults::apply(faults::network::NetworkFau
     return removed;
 }
 
-Result<std::vector<std::uint32_t>> LinkFaults::apply(const ChangeLink& change)
+Result<std::vector<std::uint32_t>> LinkFaults::apply(const ResetLinks& links)
 {
-    const AdjustLink all{change.from,    change.to,     change.oneWay,
-                         change.latency, change.jitter, change.loss};
-    if (const auto valid = changeOf(all); !valid) {
-        return valid.error();
-    }
-    if (!change.from && !change.to) {
-        // A setting for the whole network replaces the earlier changes to single links.
+    if (!links.from && !links.to) {
         m_network.apply(faults::network::ResetNetwork{});
-        return change.reset ? std::vector<std::uint32_t>() : apply(all);
+        return std::vector<std::uint32_t>();
     }
-    return change.reset
-        ? apply(faults::network::ResetLink{change.from, change.to, directionOf(change.oneWay)})
-        : apply(all);
+    return apply(faults::network::ResetLink{links.from, links.to, directionOf(links.oneWay)});
 }
 
 Result<std::vector<std::uint32_t>> LinkFaults::apply(const AdjustLink& adjust)

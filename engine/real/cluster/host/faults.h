@@ -21,7 +21,7 @@ public:
     // which those rules hold can be released. On an error (an unknown node, a number out of range),
     // nothing has changed.
     Result<std::vector<std::uint32_t>> apply(faults::network::NetworkFault);
-    Result<std::vector<std::uint32_t>> apply(const ChangeLink&);
+    Result<std::vector<std::uint32_t>> apply(const ResetLinks&);
     Result<std::vector<std::uint32_t>> apply(const AdjustLink&);
 
     /// Decides what happens to an outgoing message of this type. The result's `due` is relative to

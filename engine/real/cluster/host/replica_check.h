@@ -25,8 +25,7 @@ struct Digest
 };
 BOOST_DESCRIBE_STRUCT(Digest, (), (index, history, hash))
 
-/// A node's newest digests. On the wire they follow a DataReport. Earlier releases neither send nor
-/// read them.
+/// A node's newest digests. On the wire they follow a DataReport.
 struct Digests
 {
     std::uint32_t method = 1; ///< how the hashes are computed; a node ignores other methods

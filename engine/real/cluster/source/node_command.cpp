@@ -110,15 +110,11 @@ public:
     }
     Result<NodeCommand> operator()(const sim::ResetLink& act) const
     {
-        ChangeLink change{act.from, act.to, isOneWay(act.direction)};
-        change.reset = true;
-        return link(act.from, act.to, change);
+        return link(act.from, act.to, ResetLinks{act.from, act.to, isOneWay(act.direction)});
     }
     Result<NodeCommand> operator()(const sim::ResetNetwork&) const
     {
-        ChangeLink change;
-        change.reset = true;
-        return faultCommand(all(), change);
+        return faultCommand(all(), ResetLinks{});
     }
 
     Result<NodeCommand> operator()(const sim::AddRule& act) const

@@ -11,23 +11,19 @@
 
 namespace lightcone::real::cluster {
 
-/// Adds latency and packet loss to a link, on top of the real network's. Each message is delayed by
-/// `latency` plus up to `jitter`, and messages keep their order. Without `from` and `to`, the fault
-/// applies to all links. The fault replaces all earlier settings of the affected links.
-struct ChangeLink
+/// Removes the added latency and packet loss of a link. Without `from` and `to`, the fault applies
+/// to all links.
+struct ResetLinks
 {
     NodeId from{};
     NodeId to{};
     bool oneWay = false;
-    Duration latency{};
-    Duration jitter{};
-    double loss = 0; ///< a probability
-    bool reset = false; ///< true to remove all changes of the link
 };
-BOOST_DESCRIBE_STRUCT(ChangeLink, (), (from, to, oneWay, latency, jitter, loss, reset))
 
-/// Like ChangeLink, but changes only the settings that are present, as in a simulation. A link's
-/// own settings override those of the whole network.
+/// Adds latency and packet loss to a link, on top of the real network's. Each message is delayed by
+/// `latency` plus up to `jitter`, and messages keep their order. Without `from` and `to`, the fault
+/// applies to the whole network. The fault changes only the settings that are present, and a link's
+/// own settings override those of the network.
 struct AdjustLink
 {
     NodeId from{};
@@ -45,7 +41,7 @@ BOOST_DESCRIBE_STRUCT(AdjustLink, (), (from, to, oneWay, latency, jitter, loss))
 using Fault = std::variant<faults::network::Crash, faults::network::Pause, faults::network::Resume,
                            faults::network::Cut, faults::network::Heal, faults::network::Partition,
                            faults::network::Isolate, faults::network::Rejoin,
-                           faults::network::HealAll, ChangeLink, faults::network::AddRule,
+                           faults::network::HealAll, ResetLinks, faults::network::AddRule,
                            faults::network::RemoveRule, faults::network::ClearRules,
                            faults::network::SetClock, faults::network::SetDisk, AdjustLink>;
 

@@ -14,6 +14,10 @@ struct ToWire
         return same;
     }
     Fault operator()(const faults::network::HealAll&) const { return faults::network::Rejoin{}; }
+    Fault operator()(const cluster::ResetLinks& links) const
+    {
+        return ResetLinks{links.from, links.to, links.oneWay};
+    }
     Fault operator()(const faults::network::AddRule& add) const
     {
         const auto& rule = add.rule;
@@ -59,6 +63,10 @@ struct FromWire
     cluster::Fault operator()(const faults::network::Rejoin& rejoin) const
     {
         return rejoin.node ? cluster::Fault(rejoin) : cluster::Fault(faults::network::HealAll{});
+    }
+    cluster::Fault operator()(const ResetLinks& links) const
+    {
+        return cluster::ResetLinks{links.from, links.to, links.oneWay};
     }
     cluster::Fault operator()(const AddRule& add) const
     {

@@ -15,6 +15,19 @@
 /// of the wire format.
 namespace lightcone::real::cluster::wire {
 
+/// Encodes ResetLinks. The members after `oneWay` are ignored.
+struct ResetLinks
+{
+    NodeId from{};
+    NodeId to{};
+    bool oneWay = false;
+    Duration latency{};
+    Duration jitter{};
+    double loss = 0;
+    bool reset = true;
+};
+BOOST_DESCRIBE_STRUCT(ResetLinks, (), (from, to, oneWay, latency, jitter, loss, reset))
+
 struct AddRule
 {
     std::string name{};
@@ -46,7 +59,7 @@ BOOST_DESCRIBE_STRUCT(SetDisk, (), (node, factor, latency, full))
 /// A fault as it is encoded. A Rejoin without a node heals all links.
 using Fault = std::variant<faults::network::Crash, faults::network::Pause, faults::network::Resume,
                            faults::network::Cut, faults::network::Heal, faults::network::Partition,
-                           faults::network::Isolate, faults::network::Rejoin, ChangeLink, AddRule,
+                           faults::network::Isolate, faults::network::Rejoin, ResetLinks, AddRule,
                            RemoveRule, faults::network::SetClock, SetDisk, AdjustLink>;
 
 Fault toWire(const cluster::Fault&);

@@ -100,19 +100,18 @@ struct FaultLedger::FaultRecorder
         }
         const faults::network::ResetLink reset{link.from, link.to,
                                                link.oneWay ? Direction::OneWay : Direction::Both};
-        endsWith(ChangeLink{.from = link.from, .to = link.to, .oneWay = link.oneWay, .reset = true},
+        endsWith(ResetLinks{link.from, link.to, link.oneWay},
                  link.from ? sim::Action(reset) : sim::Action(faults::network::ResetNetwork{}));
     }
 
-    void operator()(const ChangeLink& link)
+    void operator()(const ResetLinks& link)
     {
         if (!link.from) {
             std::erase_if(ledger.m_activeFaults, [](const ActiveFault& each) {
-                return std::holds_alternative<ChangeLink>(each.end);
+                return std::holds_alternative<ResetLinks>(each.end);
             });
         }
-        const auto how = link.reset ? ChangeLink{} : link;
-        (*this)(AdjustLink{link.from, link.to, link.oneWay, how.latency, how.jitter, how.loss});
+        (*this)(AdjustLink{link.from, link.to, link.oneWay, Duration(), {}, 0.0});
     }
 
     template <class Cutting>

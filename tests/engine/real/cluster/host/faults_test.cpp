@@ -121,7 +121,7 @@ TEST(Faults, RuleStopsAtItsLimit)
 TEST(Faults, ChancesHaveTheGivenProbability)
 {
     auto faults = faultsOf(first);
-    ASSERT_TRUE(faults.apply(ChangeLink{first, second, false, 10ms, 5ms, 0.25, false}));
+    ASSERT_TRUE(faults.apply(AdjustLink{first, second, false, 10ms, 5ms, 0.25}));
     int lost = 0;
     for (int i = 0; i < 10'000; ++i) {
         const auto outcome = faults.deliveryOutcomeOf(second, "Vote");
@@ -134,14 +134,14 @@ TEST(Faults, ChancesHaveTheGivenProbability)
         }
     }
     EXPECT_NEAR(lost, 2500, 200);
-    ASSERT_TRUE(faults.apply(ChangeLink{first, second, false, {}, {}, 0, true}));
+    ASSERT_TRUE(faults.apply(ResetLinks{first, second}));
     EXPECT_TRUE(faults.isEmpty());
 }
 
 TEST(Faults, NetworkChangeAffectsAllLinks)
 {
     auto faults = faultsOf(second);
-    ASSERT_TRUE(faults.apply(ChangeLink{{}, {}, false, 10ms, {}, 0, false}));
+    ASSERT_TRUE(faults.apply(AdjustLink{{}, {}, false, 10ms, {}, 0}));
     EXPECT_EQ(faults.deliveryOutcomeOf(first, "Vote").due, Instant(10ms));
     EXPECT_EQ(faults.deliveryOutcomeOf(third, "Vote").due, Instant(10ms));
 }
@@ -170,8 +170,8 @@ TEST(Faults, InvalidFaultsChangeNothing)
     refused(faults.apply(faults::network::Cut{first, NodeId(9)}), "node 9 is not a member");
     refused(faults.apply(faults::network::Cut{first, first}), "two different ends");
     refused(faults.apply(faults::network::Partition{{{first}, {first, second}}}), "in two groups");
-    refused(faults.apply(ChangeLink{first, second, false, {}, {}, 1.5, false}), "loss from 0 to 1");
-    refused(faults.apply(ChangeLink{first, second, false, -1ms, {}, 0, false}), "not negative");
+    refused(faults.apply(AdjustLink{first, second, false, {}, {}, 1.5}), "loss from 0 to 1");
+    refused(faults.apply(AdjustLink{first, second, false, -1ms, {}, 0}), "not negative");
     refused(faults.apply(faults::network::AddRule{
                 {faults::network::RuleAction::Drop, "", {}, {}, -1, {}, 0}, ""}),
             "chance");

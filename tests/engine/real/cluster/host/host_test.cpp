@@ -439,7 +439,7 @@ TEST_F(HostTest, RulesDropDelayHoldAndDuplicateByType)
 
 TEST_F(HostTest, ASlowLinkKeepsItsOrder)
 {
-    ASSERT_TRUE(injectFault(ChangeLink{self, n2, false, 5ms, 20ms, 0, false}));
+    ASSERT_TRUE(injectFault(AdjustLink{self, n2, false, 5ms, 20ms, 0}));
     std::vector<std::string> expected;
     for (int i = 0; i < 30; ++i) {
         ask("say 2 " + std::to_string(i));
@@ -452,7 +452,7 @@ TEST_F(HostTest, ASlowLinkKeepsItsOrder)
 
 TEST_F(HostTest, ASlowLinkDuplicatesToo)
 {
-    ASSERT_TRUE(injectFault(ChangeLink{self, n2, false, 5ms, {}, 0, false}));
+    ASSERT_TRUE(injectFault(AdjustLink{self, n2, false, 5ms, {}, 0}));
     ASSERT_TRUE(injectFault(faults::network::AddRule{{faults::network::RuleAction::Duplicate}}));
     ask("say 2 twice");
     EXPECT_TRUE(until([&] { return notes.sentTexts.size() == 2; }));

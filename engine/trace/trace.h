@@ -17,6 +17,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -42,6 +43,10 @@ struct RunInfo
     std::shared_ptr<ClientNumbering> clientNumbering = std::make_shared<ClientNumbering>();
 
     std::vector<Region> regions{}; ///< empty if all nodes are at one site
+
+    /// Set for a run from a file: the release that simulated the run, or empty if the file names
+    /// none.
+    std::optional<std::string> savedBy{};
 
     [[nodiscard]] std::string nameOf(NodeId) const;
 

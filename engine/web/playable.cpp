@@ -4,6 +4,7 @@
 #include "engine/scenario/parser/new_run_form.h"
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/resources.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/web/html.h"
 
@@ -17,9 +18,10 @@ namespace lightcone::web {
 
 namespace {
 
-const std::string& scenarioToPlay(const ExportSource& source)
+std::string scenarioToPlay(const ExportSource& source)
 {
-    return source.scenario.empty() ? source.recording.trace->about().scenario : source.scenario;
+    return source.scenario.empty() ? session::migratedScenarioOf(source.recording.trace->about())
+                                   : source.scenario;
 }
 
 } // namespace
@@ -104,7 +106,7 @@ Result<Playground> playgroundOf(const std::filesystem::path& resources, const no
 std::string playerConfigOf(const ExportSource& source, const SiteNavigation& neighbours)
 {
     // Drop the other branches of a saved session, because they contain copies of the solutions.
-    const auto& whole = scenarioToPlay(source);
+    const auto whole = scenarioToPlay(source);
     const auto text = session::withMetadata(whole, session::readMetadata(whole));
     boost::json::object opening{
         {"scenario", source.solutions ? text : scenario::parser::withoutSolutions(text)},

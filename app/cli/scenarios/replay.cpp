@@ -22,6 +22,7 @@ int replay(const Arguments& arguments)
     const auto recording = loadRunArgument(given);
     const auto compared =
         required(session::replay(recording, ProgressLine("replaying").progress()));
+    warnOfFile(given.list("file").front(), compared.notice);
     const auto& again = compared.replayedTrace;
     const auto& first = compared.firstDifference;
     const bool identical = !first;
@@ -50,6 +51,8 @@ int replay(const Arguments& arguments)
     } else {
         std::cout << fmt::format("different from event #{} on\n  recorded: {}\n  replayed: {}\n",
                                  first->value, line(*recording.trace), line(*again));
+        std::cout
+            << "This build cannot fork the trace. 'export --to scenario' writes its scenario.\n";
     }
     return recording.damage ? exitBadInput : identical ? exitSuccess : exitFailed;
 }

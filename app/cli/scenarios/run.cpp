@@ -98,6 +98,18 @@ void print(const session::Recording& recording, const RunOutcome& outcome)
                              toText(runner.now()), trace::traceHash(*recording.trace));
 }
 
+boost::json::value jsonOfDifference(const scenario::parser::Plan& plan)
+{
+    if (!plan.difference) {
+        return nullptr;
+    }
+    const auto& [release, from, to] = *plan.difference;
+    return boost::json::object{
+        {"release", release.empty() ? boost::json::value() : boost::json::value(release)},
+        {"fromEvent", from.value},
+        {"toEvent", to.value}};
+}
+
 boost::json::object toJson(const session::Recording& recording, const RunOutcome& outcome)
 {
     const auto& runner = *recording.run;
@@ -138,6 +150,8 @@ boost::json::object toJson(const session::Recording& recording, const RunOutcome
             {"events", recording.trace->size()},
             {"nanoseconds", runner.now().time_since_epoch().count()},
             {"hash", fmt::format("{:016x}", trace::traceHash(*recording.trace))},
+            {"notice", plan.notice},
+            {"difference", jsonOfDifference(plan)},
             {"lines", jsonOfLines(runner.report())},
             {"invariants", std::move(invariants)},
             {"failures", jsonOfFailures(runner.failures())},

@@ -81,9 +81,8 @@ std::string scenarioTextFor(const std::string& word, const Overrides& overrides,
 scenario::parser::PlanPtr planFor(const Options& given, const std::string& word,
                                   const Overrides& overrides, std::optional<Duration> length)
 {
-    auto parsed = scenario::parser::parseScenario(scenarioTextFor(word, overrides, length), word);
-    const auto plan =
-        parsed ? session::realigned(preparePlan(std::move(*parsed), overrides)) : parsed.error();
+    const auto plan = session::prepareStoredScenario(
+        scenario::parser::parseScenario(scenarioTextFor(word, overrides, length), word), overrides);
     if (!plan) {
         refuseScenario(given, word, plan.error(), overrides);
     }

@@ -12,6 +12,7 @@
 #include "engine/search/find/search.h"
 #include "engine/search/find/shrink.h"
 #include "engine/session/native/open.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/trace/duration_text.h"
 
 #include <filesystem>
@@ -334,7 +335,8 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
     const auto recording = required(session::openRecording(file));
     // The scenario in a simulated trace repeats the run exactly, unless this build behaves
     // differently from the build that recorded the trace.
-    const auto parsed = scenario::parser::parseScenario(recording.trace->about().scenario, file);
+    const auto parsed = scenario::parser::parseScenario(
+        session::migratedScenarioOf(recording.trace->about()), file);
     const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
     return SearchedRun{plan ? *plan : nullptr, recording.trace};
 }

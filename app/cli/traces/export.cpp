@@ -14,6 +14,7 @@
 #include "engine/language/plural.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/trace/file_access.h"
 #include "engine/trace/formats/format.h"
@@ -318,8 +319,8 @@ void writeScenario(std::ostream& out, const std::string& text, const Options& gi
 void writeLink(std::ostream& out, const trace::Trace& trace, const Options& given)
 {
     auto text = trace.about().scenario;
-    if (session::readMetadata(text).fingerprints.empty()) {
-        text = session::withMetadata(text, session::metadataOf(trace, {}, EventId(trace.size())));
+    if (trace.about().savedBy || session::readMetadata(text).fingerprints.empty()) {
+        text = session::sessionOfTrace(trace, EventId(trace.size()));
     }
     if (given.has("until")) {
         trace::formats::ExportRange excerpt;
@@ -352,7 +353,7 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
         return {};
     }
     if (name == "scenario") {
-        writeScenario(out, recording.trace->about().scenario, given);
+        writeScenario(out, session::migratedScenarioOf(recording.trace->about()), given);
         return {};
     }
     if (name == "link") {

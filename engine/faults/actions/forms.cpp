@@ -257,10 +257,9 @@ Act parseLinkSettings(WordReader& words, Verb verb)
 Act parsePickOrFire(WordReader& words, Verb verb)
 {
     const bool picked = verb == Verb::Pick;
-    if (picked && words.peek().starts_with('#')) {
-        const auto message = words.readEventId("a message number such as #812");
-        words.expectEnd();
-        return MessageAction{Verb::Pick, message, {}};
+    if (picked
+        && (words.peek().starts_with('#') || (words.peek(1) == "from" && words.remaining() > 3))) {
+        return parseMessageAction(words, verb);
     }
     if (picked && words.atEnd()) {
         words.throwExpected("a message such as #812, or a node and its timer");

@@ -14,7 +14,7 @@ Act parseAnyLinksAction(WordReader&, Verb); ///< a link, a node, or no arguments
 Act parsePartition(WordReader&, Verb); ///< {n1 n2} {n3}
 Act parseLinkSettings(WordReader&, Verb); ///< n1 n2 loss=20%, or with one or no end
 Act parseMessageAction(WordReader&, Verb); ///< #812, or Vote from n2 to n1
-Act parsePickOrFire(WordReader&, Verb); ///< #812, or n1 election
+Act parsePickOrFire(WordReader&, Verb); ///< #812, Vote from n2 to n1, or n1 election
 Act parseAddRule(WordReader&, Verb); ///< hold Vote from n3 as votes
 Act parseRemoveRule(WordReader&, Verb); ///< votes
 Act parseEndFault(WordReader&, Verb); ///< network loss=30%

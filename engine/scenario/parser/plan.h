@@ -36,6 +36,14 @@ struct PlannedLine
 /// Maps each name that a `let` line defines to the name of its node.
 using NamedNodes = std::map<std::string, std::string>;
 
+/// Where the run of a saved session first differs from the run that was saved.
+struct SavedRunDifference
+{
+    std::string release; ///< the release that saved the session; empty if the session names none
+    EventId from{}; ///< the first different event of today's run lies in [from, to]
+    EventId to{};
+};
+
 /// A scenario bound to its protocol, completely checked and ready to run.
 struct Plan
 {
@@ -50,6 +58,7 @@ struct Plan
     NamedNodes provisionalNames{}; ///< the `let` names used to check lines before the run
     /// Tells the user about retired settings, and that a saved session no longer repeats exactly.
     std::string notice{};
+    std::optional<SavedRunDifference> difference{};
 };
 
 /// Replaces the protocol's name in the cluster line if the nodes are users' programs. preparePlan()

@@ -55,10 +55,7 @@ class FinishedRun
 public:
     static Result<FinishedRun> of(const std::string& text, const Progress& progress)
     {
-        auto parsed = scenario::parser::parseScenario(text);
-        const auto saved = parsed
-            ? session::realigned(scenario::parser::preparePlan(std::move(*parsed)))
-            : parsed.error();
+        const auto saved = session::prepareStoredScenario(scenario::parser::parseScenario(text));
         if (!saved) {
             return saved.error();
         }

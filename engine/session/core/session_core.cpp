@@ -1,6 +1,8 @@
 /// Implements the time slices and views of a session, and the helpers that its commands share.
 #include "engine/session/core/session_core.h"
 
+#include "engine/session/saving/session_metadata.h"
+
 #include <algorithm>
 
 namespace lightcone::session {
@@ -158,7 +160,10 @@ bool SessionCore::simulateIfSaved(BranchState& track)
         m_problem = "Cannot run '" + track.name + "': " + simulated.error().message;
         return false;
     }
-    track.source = std::move(*simulated);
+    track.source = std::move(simulated->source);
+    track.forkedAt = simulated->at;
+    const auto joined = readMetadata(track.source->view(nullptr)->plan->scenario.text).joinedActs;
+    track.inheritedJoinedActs.assign(joined.begin(), joined.upper_bound(track.forkedAt));
     return true;
 }
 

@@ -25,11 +25,14 @@ Result<std::string> SessionView::toSessionText(EventId shown) const
         }
         const auto view = viewOf(branch.id);
         auto text = view->scenario().value();
-        const auto joinedActs = joinedActsOf(branches, branch.id);
-        if (!branch.unsimulated && (!view->answers.empty() || !joinedActs.empty())) {
+        if (!branch.unsimulated) {
             auto marks = readMetadata(text);
             marks.answers = view->answers.empty() ? marks.answers : view->answers;
-            marks.joinedActs = joinedActs;
+            marks.joinedActs = joinedActsOf(branches, branch.id);
+            if (const auto fork = branch.forkedAt;
+                fork && fork <= view->last && !marks.steps.contains(fork)) {
+                marks.events[fork] = anchorOf(*view->trace, fork);
+            }
             text = withMetadata(text, marks);
         }
         const auto parent = std::ranges::find(branches, branch.parent, &Branch::id);

@@ -58,11 +58,8 @@ openScenario(std::string_view text, std::string file,
     if (overrides.empty() && namesBranches(text)) {
         return openSaved(text, file, {});
     }
-    auto scenario = scenario::parser::parseScenario(text, std::move(file));
-    if (!scenario) {
-        return scenario.error();
-    }
-    auto plan = realigned(preparePlan(std::move(*scenario), overrides));
+    auto plan =
+        prepareStoredScenario(scenario::parser::parseScenario(text, std::move(file)), overrides);
     if (!plan) {
         return plan.error();
     }

@@ -83,8 +83,7 @@ std::optional<faults::actions::MessageName> messageNameOf(EventId message,
 bool needsMessageName(const faults::actions::Act& act)
 {
     const auto* onMessage = std::get_if<faults::actions::MessageAction>(&act);
-    return onMessage != nullptr && !onMessage->name
-        && onMessage->verb != faults::actions::Verb::Pick;
+    return onMessage != nullptr && !onMessage->name;
 }
 
 faults::actions::Act withMessageName(faults::actions::Act act, const sim::Simulation& world)
@@ -95,6 +94,19 @@ faults::actions::Act withMessageName(faults::actions::Act act, const sim::Simula
         onMessage.message = onMessage.name ? EventId{} : onMessage.message;
     }
     return act;
+}
+
+EventId messageHitBy(const sim::Action& action)
+{
+    return std::visit(
+        []([[maybe_unused]] const auto& form) {
+            if constexpr (requires { EventId{form.message}; }) {
+                return EventId{form.message};
+            } else {
+                return EventId{};
+            }
+        },
+        action);
 }
 
 EventId nearestEventLike(const EventAnchor& anchor, std::span<const EventId> candidates,

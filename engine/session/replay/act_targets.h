@@ -21,13 +21,15 @@ faults::actions::Act withNodeNames(faults::actions::Act, const scenario::parser:
 /// to n1. Returns nullopt if the message is not in flight.
 std::optional<faults::actions::MessageName> messageNameOf(EventId message, const sim::Simulation&);
 
-/// Returns true if the act refers to a message by an event number that a name can replace. `pick`
-/// accepts only numbers.
+/// Returns true if the act refers to a message by its event number.
 bool needsMessageName(const faults::actions::Act&);
 
 /// Returns the act with its message's name instead of the event number, which is valid only in one
 /// run. Returns the act unchanged unless needsMessageName() and the message is in flight.
 faults::actions::Act withMessageName(faults::actions::Act, const sim::Simulation&);
+
+/// Returns the message that the action affects; unset for an action on anything else.
+EventId messageHitBy(const sim::Action&);
 
 /// Returns the candidate that has the anchor's signature and is nearest to it in time. Of two such
 /// candidates, returns the first. The result is unset if no candidate has the signature.

@@ -39,19 +39,6 @@ std::uint32_t ruleIdOf(const sim::Action& action, const faults::network::Network
     return index ? network.rules()[*index].id : 0;
 }
 
-EventId messageHitBy(const sim::Action& action)
-{
-    return std::visit(
-        []([[maybe_unused]] const auto& form) {
-            if constexpr (requires { EventId{form.message}; }) {
-                return EventId{form.message};
-            } else {
-                return EventId{};
-            }
-        },
-        action);
-}
-
 /// Fills in the fields of `past` that depend on the state of the run just before the act.
 void readActTargets(PastAct& past, const ScenarioRunner& run, const trace::Trace& trace)
 {

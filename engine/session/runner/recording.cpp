@@ -3,12 +3,13 @@
 #include "engine/modules/modules.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/load_limit.h"
+#include "engine/session/runner/repeated_trace.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/realign.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
-#include "engine/trace/hash.h"
 
 #include <fmt/format.h>
 #include <fstream>
@@ -43,34 +44,6 @@ void takeStageLines(Recording& recording, const scenario::parser::Scenario& less
     }
 }
 
-Result<ReplayResult> replayWithPlan(const Recording& recording,
-                                    const scenario::parser::PlanPtr& plan, const Progress& work)
-{
-    TracedSimulation simulation(plan);
-    std::uint64_t nextReport = betweenReports;
-    const auto end = recording.trace->size();
-    while (simulation.run().last().value < end && simulation.advance()) {
-        if (simulation.run().last().value >= nextReport) {
-            nextReport += betweenReports;
-            work.describe(fmt::format("{} of {} events", simulation.run().last().value, end));
-            if (work.cancelled()) {
-                return fail("cancelled");
-            }
-        }
-    }
-    ReplayResult replayed;
-    replayed.replayedTrace = simulation.trace();
-    replayed.firstDifference =
-        trace::firstDifference(*recording.trace, EventId(end), *replayed.replayedTrace,
-                               EventId(replayed.replayedTrace->size()));
-    // A step makes several events. Events beyond the end of the recording are not a difference.
-    if (replayed.firstDifference && replayed.firstDifference->value == end + 1
-        && replayed.replayedTrace->size() > end) {
-        replayed.firstDifference.reset();
-    }
-    return replayed;
-}
-
 } // namespace
 
 Result<std::string> scenarioTextOf(const std::string& path)
@@ -96,8 +69,7 @@ Result<scenario::parser::PlanPtr> loadPlan(const std::string& path,
     if (!text) {
         return text.error();
     }
-    auto scenario = scenario::parser::parseScenario(*text, path);
-    return scenario ? realigned(preparePlan(std::move(*scenario), overrides)) : scenario.error();
+    return prepareStoredScenario(scenario::parser::parseScenario(*text, path), overrides);
 }
 
 Result<Recording> recordScenario(const scenario::parser::PlanPtr& plan, const Progress& work)
@@ -170,12 +142,16 @@ Result<ReplayResult> replay(const Recording& recording, const Progress& work)
     if (about.scenario.empty()) {
         return fail("the run was not simulated, so it cannot be reproduced");
     }
-    auto scenario = scenario::parser::parseScenario(about.scenario, about.origin);
+    auto scenario = scenario::parser::parseScenario(migratedScenarioOf(about), about.origin);
     if (!scenario) {
         return scenario.error();
     }
     const auto plan = preparePlan(std::move(*scenario));
-    return plan ? replayWithPlan(recording, *plan, work) : plan.error();
+    const auto repeated = plan ? repeatTrace(*recording.trace, *plan, work) : plan.error();
+    if (!repeated) {
+        return repeated.error();
+    }
+    return ReplayResult{repeated->simulation->trace(), repeated->firstDifference, (*plan)->notice};
 }
 
 } // namespace lightcone::session

@@ -48,7 +48,8 @@ Result<void> saveRecording(const Recording&, const std::string& path, const Prog
 struct ReplayResult
 {
     trace::TracePtr replayedTrace;
-    std::optional<EventId> firstDifference; ///< nullopt if both traces are identical
+    std::optional<EventId> firstDifference; ///< nullopt if the traces differ at most in words
+    std::string notice{}; ///< see Plan::notice
 };
 
 /// Repeats a recorded simulation and compares the traces. Returns an error if the run was not

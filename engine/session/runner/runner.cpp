@@ -4,6 +4,7 @@
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/stray_punctuation.h"
+#include "engine/session/replay/act_targets.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/running_line.h"
 #include "engine/session/runner/simulation_port.h"
@@ -54,6 +55,29 @@ scenario::parser::PlanPtr atClusterLine(scenario::parser::PlanPtr plan)
 {
     tellLine(*plan, {});
     return plan;
+}
+
+/// Spells a manual act on a message in two ways. The statement, which a session saves, names the
+/// message by its type and ends, because that stays valid in a later release. The text, which the
+/// trace records, has the event number. So the trace does not depend on how the act was written.
+scenario::parser::PlannedLine withMessageResolved(scenario::parser::PlannedLine line,
+                                                  const ScenarioRunner& run,
+                                                  const scenario::parser::NamedNodes& named)
+{
+    auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
+    const auto* written = std::get_if<scenario::parser::MessageAction>(act);
+    if (written == nullptr) {
+        return line;
+    }
+    const auto action =
+        actionOf(scenario::parser::withNamesResolved(*act, named, run.plan().about),
+                 scenario::parser::BindingContext{&run.plan(), &run.cluster(), &run.simulation()});
+    if (action) {
+        *act = scenario::parser::MessageAction{written->verb, messageHitBy(*action), written->by};
+        line.text = faults::actions::toText(*act);
+        *act = withMessageName(*act, run.simulation());
+    }
+    return line;
 }
 
 } // namespace
@@ -304,7 +328,9 @@ void ScenarioRunner::performIntervention(const RunOutput& output)
     } else if (statementOf<scenario::parser::Stop>(line) != nullptr) {
         m_interpreter.setStopped(true);
     } else if (statementOf<scenario::parser::Act>(line) != nullptr) {
-        if (const auto done = m_interpreter.performAct(line, port); !done) {
+        if (const auto done =
+                m_interpreter.performAct(withMessageResolved(line, *this, m_named), port);
+            !done) {
             failed("cannot " + line.text + ": " + done.error().message);
         }
     } else if (const auto* say = statementOf<scenario::parser::Say>(line)) {
@@ -322,6 +348,7 @@ Result<void> ScenarioRunner::intervene(scenario::parser::PlannedLine line, const
     const auto at = last();
     const auto base = at ? (*output.history)[at].at : Instant{};
     const auto later = now() - base;
+    line = withMessageResolved(std::move(line), *this, m_named);
     line.line.position.line = 0; // a manual act is not in the scenario's text
     SimulationPort port(*this, output);
     if (auto done = m_interpreter.performAct(line, port); !done) {

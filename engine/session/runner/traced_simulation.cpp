@@ -4,6 +4,7 @@
 #include "engine/scenario/parser/reading/line_replacement.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/unfinished_faults.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
@@ -238,7 +239,7 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
     }
     text += fmt::format("at #{} stop\n", end.value);
     auto marks = metadataOf(*view.trace, interventions, end);
-    marks.release = currentRelease;
+    marks.defaults = defaultsInEffect(plan);
     return withMetadata(text, marks);
 }
 

@@ -4,10 +4,16 @@
 
 namespace lightcone::session {
 
-/// Applies the behaviour of a saved session's release, and checks whether the session still runs as
-/// it was saved. Another build or an edit can change the run. In that case Plan::notice says where
-/// the run begins to differ, and the user's interventions move to the corresponding steps. A plan
-/// that is not a saved session is returned unchanged.
-Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr>);
+/// Checks whether a saved session still runs as it was saved. Another release or an edit can shift
+/// its event numbers; the user's interventions and notes then move to the corresponding steps. If
+/// the run itself differs, Plan::difference and Plan::notice say where. A plan that is not a saved
+/// session is returned unchanged. `savedEvent`, if given, is replaced by its number in the new run.
+Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr>,
+                                            EventId* savedEvent = nullptr);
+
+/// Prepares a scenario that may be a saved session: migrates its settings, and realigns it.
+Result<scenario::parser::PlanPtr>
+prepareStoredScenario(Result<scenario::parser::Scenario>,
+                      const std::vector<scenario::parser::Setting>& overrides = {});
 
 } // namespace lightcone::session

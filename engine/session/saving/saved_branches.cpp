@@ -3,6 +3,8 @@
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/session/native/memory_limit.h"
 #include "engine/session/saving/realign.h"
+#include "engine/session/saving/saved_run_match.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
@@ -110,6 +112,7 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const SimulationView* relativ
         if (isMemoryLow(before, run.last())) {
             branch.notice = fmt::format("the branch '{}' ends early, at event {}: out of memory",
                                         branch.saved.name, run.last().value);
+            branch.endsEarly = true;
             break;
         }
         if (steps % 4096 == 0) {
@@ -123,16 +126,35 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const SimulationView* relativ
     return {};
 }
 
-bool runsAsSaved(const trace::Trace& trace, const SessionMetadata& marks)
+bool runsAsSaved(const RestoredBranch& branch)
 {
-    EventId same;
-    for (const auto& [event, print] : marks.fingerprints) {
-        if (event.value > trace.size() || fingerprintOf(trace, same, event) != print) {
-            return false;
-        }
-        same = event;
-    }
-    return true;
+    const auto marks = readMetadata(branch.plan->scenario.text);
+    const auto& trace = *branch.simulation->trace();
+    return marks.fingerprints.empty()
+        || (keepsEventNumbers(trace, marks, branch.plan->interventions)
+            && !differenceOf(trace, marks, true));
+}
+
+/// Returns the lines of a branch that list its defaults, if they are the branch's last lines.
+std::string_view defaultsAtEndOf(std::string_view text)
+{
+    const auto start = text.find(fmt::format("\n{}", defaultsPrefix));
+    const auto lines = start == std::string_view::npos ? "" : text.substr(start + 1);
+    bool onlyDefaults = true;
+    forEachLine(lines, [&](std::string_view line) {
+        onlyDefaults = onlyDefaults && line.starts_with(defaultsPrefix);
+    });
+    return onlyDefaults ? lines : "";
+}
+
+/// Completes a branch that is saved as its acts. It has the scenario of the current branch and, if
+/// the same release saved both, its defaults.
+std::string scenarioOfActs(const std::string& acts, const std::string& story,
+                           const SessionMetadata& current)
+{
+    const auto marks = readMetadata(acts);
+    const bool sharesDefaults = marks.defaults.empty() && marks.release == current.release;
+    return story + acts + (sharesDefaults ? withMetadata({}, {.defaults = current.defaults}) : "");
 }
 
 Error errorInBranch(const SavedBranch& branch, const Error& error, const std::string& file)
@@ -165,17 +187,15 @@ void replaceNotes(const trace::Trace& trace, const std::vector<trace::Annotation
 Result<void> simulateBranch(RestoredBranch& branch, const SimulationView* relative,
                             const Progress& progress)
 {
-    Result<scenario::parser::PlanPtr> plan = branch.plan;
-    const auto marks = readMetadata(branch.saved.scenario);
     auto done = runToSavedEnd(branch, relative, progress);
-    if (done && branch.notice.empty() && !runsAsSaved(*branch.simulation->trace(), marks)) {
-        plan = realigned(plan);
+    if (done && !branch.endsEarly && !runsAsSaved(branch)) {
+        const auto plan = realigned(branch.plan, &branch.saved.forkedAt);
         if (!plan) {
             return plan.error();
         }
         branch.plan = *plan;
         branch.notice = branch.plan->notice;
-        done = runToSavedEnd(branch, nullptr, progress);
+        done = runToSavedEnd(branch, relative, progress);
     }
     // A fork starts with the notes of the related branch. Replace them by this branch's saved
     // notes, because the user may have edited them after the fork.
@@ -187,6 +207,7 @@ std::string sessionText(const std::vector<SavedBranch>& branches)
 {
     auto text = std::ranges::find(branches, true, &SavedBranch::current)->scenario;
     const auto story = baseScenarioOf(text);
+    const std::string defaults(defaultsAtEndOf(text));
     for (std::size_t place = 1; const auto& branch : branches) {
         const bool sameStory = !story.empty() && branch.scenario.starts_with(story)
             && baseScenarioOf(branch.scenario) == story;
@@ -197,9 +218,11 @@ std::string sessionText(const std::vector<SavedBranch>& branches)
         text += fmt::format("{}{} from {} #{} {} {}\n", branchHead, place++, branch.parent,
                             branch.forkedAt.value, where, name);
         if (!branch.current) {
-            forEachLine(
-                std::string_view(branch.scenario).substr(sameStory ? story.size() : 0),
-                [&](std::string_view line) { text.append(branchLine).append(line).append("\n"); });
+            auto own = std::string_view(branch.scenario).substr(sameStory ? story.size() : 0);
+            own.remove_suffix(sameStory && defaultsAtEndOf(own) == defaults ? defaults.size() : 0);
+            forEachLine(own, [&](std::string_view line) {
+                text.append(branchLine).append(line).append("\n");
+            });
         }
     }
     return text;
@@ -233,15 +256,18 @@ Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::
                      file, wrong, 1};
     }
     if (branches.empty()) {
-        return std::vector<SavedBranch>{{"main", 0, {}, true, std::move(own)}};
+        return std::vector<SavedBranch>{{"main", 0, {}, true, migratedSession(own)}};
     }
     if (std::ranges::count(branches, true, &SavedBranch::current) != 1) {
         return Error{"expected exactly one line '#: branch' with the word 'current'", file};
     }
     const auto story = baseScenarioOf(own);
+    const auto current = readMetadata(own);
     for (std::size_t i = 0; i < branches.size(); ++i) {
         auto& lines = branches[i].scenario;
-        lines = branches[i].current ? own : wheres[i] == actsBelow ? story + lines : lines;
+        lines = migratedSession(branches[i].current          ? own
+                                    : wheres[i] == actsBelow ? scenarioOfActs(lines, story, current)
+                                                             : lines);
     }
     return branches;
 }
@@ -287,6 +313,8 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
             return errorInBranch(branch.saved, ownPlan.error(), file);
         }
         branch.plan = *ownPlan;
+        branch.notice = branch.plan->notice;
+        branch.saved.scenario = branch.plan->about.scenario; // without retired settings
         branch.origin =
             parent != nullptr ? "branch of " + parent->saved.name : branch.plan->about.origin;
         branch.hasOwnScenario = parent != nullptr

@@ -29,7 +29,8 @@ struct SavedBranch
 /// branch must be current.
 std::string sessionText(const std::vector<SavedBranch>&);
 
-/// Returns at least one branch. A scenario without saved branches is a single branch.
+/// Returns at least one branch, with migrated settings. A scenario without saved branches is a
+/// single branch.
 Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::string& file);
 
 /// Returns the user's acts and notes in a saved session, without how far the branches have run.
@@ -43,8 +44,9 @@ struct RestoredBranch
     /// The run up to where it was saved; nullptr until the branch is simulated.
     std::unique_ptr<TracedSimulation> simulation{};
     bool hasOwnScenario = false; ///< true if the branch runs a different scenario than its parent
-    std::string notice{}; ///< why the branch differs from the saved branch; empty if it does not
+    std::string notice{}; ///< the plan's notice, or why the branch ends early
     std::string origin{}; ///< such as "branch of main"
+    bool endsEarly = false; ///< true if the memory did not suffice for the whole saved run
 };
 
 enum class BranchesToSimulate : std::uint8_t { All, Current };
@@ -56,7 +58,8 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
                                                     BranchesToSimulate = BranchesToSimulate::All);
 
 /// Simulates a branch that restoreBranches() has only read. If `relative` runs the same scenario,
-/// the branch shares the events before their first different act.
+/// the branch shares the events before their first different act. If the event numbers have
+/// shifted, updates the plan and SavedBranch::forkedAt.
 Result<void> simulateBranch(RestoredBranch&, const SimulationView* relative, const Progress&);
 
 /// Returns the last event of a saved branch, from its plan.

@@ -1,8 +1,9 @@
 #include "engine/session/saving/session_metadata.h"
 
+#include "engine/faults/actions/stored_act.h"
 #include "engine/session/saving/saved_selection.h"
 #include "engine/session/saving/typed_text.h"
-#include "engine/trace/hash.h"
+#include "engine/trace/formats/stored_settings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -39,9 +40,90 @@ EventId takeEvent(std::string_view& words)
         word.starts_with('#') ? numberOfMark<std::uint32_t>(word.substr(1), 10).value_or(0) : 0);
 }
 
-void readMark(std::string_view words, SessionMetadata& marks)
+constexpr std::string_view endOfPickWord = "picked";
+
+/// Parses "170ms 4aa319 3" or "170ms picked". Releases up to 0.8 wrote no rank.
+std::optional<EventAnchor> readAnchor(std::string_view words)
 {
     constexpr auto latest = std::chrono::years(10);
+    const auto at = parseDuration(takeUpTo(words, ' '));
+    if (!at || *at < Duration::zero() || *at >= latest) {
+        return std::nullopt;
+    }
+    if (words == endOfPickWord) {
+        return EventAnchor{.at = Instant(*at), .endsPick = true};
+    }
+    const auto signature = numberOfMark<std::uint32_t>(takeUpTo(words, ' '), 16);
+    const auto rank = numberOfMark<std::uint32_t>(words, 10);
+    return signature && (rank || words.empty())
+        ? std::optional(EventAnchor{Instant(*at), *signature, rank})
+        : std::nullopt;
+}
+
+std::string textOfAnchor(const EventAnchor& anchor)
+{
+    const auto at = toScenarioText(anchor.at.time_since_epoch());
+    return anchor.endsPick ? fmt::format("{} {}", at, endOfPickWord)
+        : anchor.rank      ? fmt::format("{} {:x} {}", at, anchor.signature, *anchor.rank)
+                           : fmt::format("{} {:x}", at, anchor.signature);
+}
+
+/// Parses "9 651e8f 17 60a746". Releases up to 0.8 wrote event numbers instead: "#9 651e8f".
+void readFingerprints(std::string_view words, SessionMetadata& marks)
+{
+    const bool isWorded = words.starts_with('#');
+    const auto takeEnd = [&] {
+        return isWorded
+            ? takeEvent(words)
+            : EventId(numberOfMark<std::uint32_t>(takeUpTo(words, ' '), 10).value_or(0));
+    };
+    for (auto end = takeEnd(); end && end <= lastMarkedEvent; end = takeEnd()) {
+        if (const auto print = numberOfMark<std::uint32_t>(takeUpTo(words, ' '), 16)) {
+            marks.fingerprints[end] = *print;
+            marks.hasWordedFingerprints = isWorded;
+        }
+    }
+}
+
+/// Returns true if the act is a `pick`, and only the picked step follows it up to `last`.
+bool endsStepOfPick(const trace::Trace& trace, EventId act, EventId last)
+{
+    using trace::Kind;
+    if (act >= last
+        || faults::actions::actOf(trace.about(), trace[act]).verb != faults::actions::Verb::Pick) {
+        return false;
+    }
+    const auto& picked = trace[EventId(act.value + 1)];
+    for (auto id = last; id.value > act.value + 1; --id.value) {
+        const auto& event = trace[id];
+        const bool isEffect = event.kind == Kind::Send || event.kind == Kind::Write
+            || event.kind == Kind::Note || event.kind == Kind::Reply;
+        if (!isEffect || event.at != picked.at || event.node != picked.node) {
+            return false;
+        }
+    }
+    return true;
+}
+
+std::map<EventId, std::uint32_t> fingerprintsOf(const trace::Trace& trace, EventId end)
+{
+    constexpr std::uint64_t parts = 12;
+    std::map<EventId, std::uint32_t> fingerprints;
+    EventId after;
+    EventId count;
+    for (std::uint64_t part = 1; part <= parts; ++part) {
+        const EventId last(std::min(end, lastMarkedEvent).value * part / parts);
+        if (const auto more = countWithoutNotes(trace, after, last); more > 0) {
+            count.value += more;
+            fingerprints[count] = fingerprintOf(trace, after, last);
+            after = last;
+        }
+    }
+    return fingerprints;
+}
+
+void readMark(std::string_view words, SessionMetadata& marks)
+{
     const auto verb = takeUpTo(words, ' ');
     if (verb == "answer") {
         if (const auto line = numberOfMark<std::size_t>(takeUpTo(words, ' '), 10)) {
@@ -54,6 +136,15 @@ void readMark(std::string_view words, SessionMetadata& marks)
         marks.release = isNumber ? words : marks.release;
         return;
     }
+    if (verb == "trace") {
+        return readFingerprints(words, marks);
+    }
+    if (verb == "defaults") {
+        if (words.contains('=')) {
+            marks.defaults.emplace_back(words);
+        }
+        return;
+    }
     auto event = takeEvent(words);
     if (verb == "open") {
         marks.opensAt = event;
@@ -61,20 +152,12 @@ void readMark(std::string_view words, SessionMetadata& marks)
         const auto to = verb == "arrow" ? takeEvent(words) : EventId{};
         marks.annotations.push_back({event, to, std::string(words)});
     } else if (verb == "step" || verb == "event") {
-        const auto at = parseDuration(takeUpTo(words, ' '));
-        const auto signature = numberOfMark<std::uint32_t>(words, 16);
-        if (event && at && signature && *at >= Duration::zero() && *at < latest) {
-            (verb == "step" ? marks.steps : marks.events)[event] = {Instant(*at), *signature};
+        if (const auto anchor = readAnchor(words); event && anchor) {
+            (verb == "step" ? marks.steps : marks.events)[event] = *anchor;
         }
     } else if (verb == "joined") {
         for (; event; event = takeEvent(words)) {
             marks.joinedActs.insert(event);
-        }
-    } else if (verb == "trace") {
-        for (; event && event <= lastMarkedEvent; event = takeEvent(words)) {
-            if (const auto print = numberOfMark<std::uint32_t>(takeUpTo(words, ' '), 16)) {
-                marks.fingerprints[event] = *print;
-            }
         }
     }
 }
@@ -102,7 +185,7 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
         const auto own = readMetadata(line);
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
             && own.fingerprints.empty() && own.answers.empty() && own.release.empty()
-            && own.joinedActs.empty() && !line.starts_with("#: branch ")
+            && own.joinedActs.empty() && own.defaults.empty() && !line.starts_with("#: branch ")
             && !line.starts_with("#: |") && !line.starts_with(selectionPrefix)
             && !line.starts_with(typedTextPrefix)) {
             text.append(line).append("\n");
@@ -131,8 +214,7 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
     for (const auto& [verb, anchors] :
          {std::pair("step", &marks.steps), std::pair("event", &marks.events)}) {
         for (const auto& [event, anchor] : *anchors) {
-            text += fmt::format("#: {} #{} {} {:x}\n", verb, event.value,
-                                toScenarioText(anchor.at.time_since_epoch()), anchor.signature);
+            text += fmt::format("#: {} #{} {}\n", verb, event.value, textOfAnchor(anchor));
         }
     }
     if (!marks.release.empty()) {
@@ -140,9 +222,14 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
     }
     std::string prints;
     for (const auto& [event, print] : marks.fingerprints) {
-        prints += fmt::format(" #{} {:x}", event.value, print);
+        prints +=
+            fmt::format(" {}{} {:x}", marks.hasWordedFingerprints ? "#" : "", event.value, print);
     }
-    return prints.empty() ? text : text + "#: trace" + prints + "\n";
+    text += prints.empty() ? "" : "#: trace" + prints + "\n";
+    for (const auto& line : marks.defaults) {
+        text.append(defaultsPrefix).append(line).append("\n");
+    }
+    return text;
 }
 
 std::string withOpeningEvent(std::string_view scenario, const trace::Trace& trace, EventId event)
@@ -150,7 +237,7 @@ std::string withOpeningEvent(std::string_view scenario, const trace::Trace& trac
     auto marks = readMetadata(scenario);
     marks.opensAt = event;
     if (event) {
-        marks.events[event] = {trace[event].at, signatureOf(trace[event])};
+        marks.events[event] = anchorOf(trace, event);
     }
     return withMetadata(scenario, marks);
 }
@@ -160,14 +247,19 @@ SessionMetadata metadataOf(const trace::Trace& trace,
                            EventId end)
 {
     SessionMetadata marks{trace.annotations().upTo(end)};
+    EventId latestAct;
     const auto markStep = [&](EventId id) {
-        if (id && id <= end) {
-            marks.steps[id] = {trace[id].at, signatureOfStep(trace, id)};
+        if (!id || id > end || marks.steps.contains(id)) {
+            return;
         }
+        marks.steps[id] = latestAct && endsStepOfPick(trace, latestAct, id)
+            ? EventAnchor{.at = trace[id].at, .endsPick = true}
+            : EventAnchor{trace[id].at, signatureOfStep(trace, id), rankInInstant(trace, id)};
+        latestAct = EventId(id.value + 1);
     };
     const auto markEvent = [&](EventId id) {
         if (id && id <= end) {
-            marks.events[id] = {trace[id].at, signatureOf(trace[id])};
+            marks.events[id] = anchorOf(trace, id);
         }
     };
     for (const auto& each : interventions) {
@@ -179,57 +271,19 @@ SessionMetadata metadataOf(const trace::Trace& trace,
         }
     }
     markStep(end);
+    markEvent(lastMarkedEvent); // shows whether the numbers of a longer run have shifted
     for (const auto& each : marks.annotations) {
         markEvent(each.event);
         markEvent(each.to);
     }
-    constexpr std::uint64_t parts = 12;
-    EventId after;
-    for (std::uint64_t part = 1; part <= parts; ++part) {
-        const EventId last(std::min(end, lastMarkedEvent).value * part / parts);
-        if (last > after) {
-            marks.fingerprints[last] = fingerprintOf(trace, after, last);
-            after = last;
-        }
-    }
+    marks.fingerprints = fingerprintsOf(trace, end);
+    marks.release = trace::formats::currentRelease;
     return marks;
 }
 
-std::uint32_t fingerprintOf(const trace::Trace& trace, EventId after, EventId last)
+EventAnchor anchorOf(const trace::Trace& trace, EventId event)
 {
-    constexpr std::uint64_t longest = 4096;
-    trace::TraceHasher hasher;
-    const EventId first(last.value - std::min(last.value - after.value, longest) + 1);
-    forEach(trace, first, last, [&](EventId, const trace::Event& event) { hasher.add(event); });
-    return static_cast<std::uint32_t>(hasher.value() >> 40U);
-}
-
-std::uint32_t signatureOf(const trace::Event& event)
-{
-    Hasher hasher;
-    hasher.add(static_cast<std::uint64_t>(event.kind));
-    hasher.add(event.node.value);
-    hasher.add(event.peer.value);
-    if (event.kind == trace::Kind::Timer) {
-        hasher.add(event.tag);
-    } else if (event.kind == trace::Kind::Note && event.payload) {
-        auto words = describe::toText(event.payload->describe());
-        std::erase_if(words, [](char c) { return c < 'a' || c > 'z'; });
-        hasher.add(words);
-    } else if (event.payload) {
-        hasher.add(event.payload->name());
-    }
-    return static_cast<std::uint32_t>(hasher.value() >> 40U);
-}
-
-std::uint32_t signatureOfStep(const trace::Trace& trace, EventId last)
-{
-    using trace::Kind;
-    auto id = last;
-    while (id.value > 1 && (trace[id].kind == Kind::Send || trace[id].kind == Kind::Write)) {
-        --id.value;
-    }
-    return signatureOf(trace[id]);
+    return {trace[event].at, signatureOf(trace[event]), rankInInstant(trace, event)};
 }
 
 } // namespace lightcone::session

@@ -1,10 +1,12 @@
 #pragma once
 
 #include "engine/scenario/parser/plan.h"
+#include "engine/session/saving/signatures.h"
 #include "engine/trace/trace.h"
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -17,6 +19,10 @@ struct EventAnchor
 {
     Instant at{};
     std::uint32_t signature = 0;
+    /// See rankInInstant(). Without a rank, the signature is one of the namespace `worded`.
+    std::optional<std::uint32_t> rank{};
+    /// True for the step of the preceding `pick`. Such an anchor needs no signature and no rank.
+    bool endsPick = false;
 };
 
 /// The content of a saved session's `#:` comments. It does not affect a run that repeats exactly.
@@ -26,14 +32,17 @@ struct SessionMetadata
     EventId opensAt{};
     std::map<EventId, EventAnchor> steps{}; ///< keyed by each step's last event
     std::map<EventId, EventAnchor> events{};
-    std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
+    /// See fingerprintOf(). The key is the number of events up to the end of a part, without notes.
+    std::map<EventId, std::uint32_t> fingerprints{};
     std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
     std::string release{}; ///< the release that saved the session; may be empty before 0.7
     std::set<EventId> joinedActs{}; ///< the acts that continue the choice of an earlier act
+    std::vector<std::string> defaults{}; ///< see defaultsInEffect()
+    /// True if the fingerprints are those of the namespace `worded`, keyed by event numbers.
+    bool hasWordedFingerprints = false;
 };
 
-/// The release that new sessions name.
-constexpr std::string_view currentRelease = "0.9";
+constexpr std::string_view defaultsPrefix = "#: defaults ";
 
 /// A saved session is compared and opened only up to this event, which keeps opening fast.
 constexpr EventId lastMarkedEvent(2'000'000);
@@ -47,19 +56,11 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata&);
 /// Returns the scenario, marked to open at the given event of its run.
 std::string withOpeningEvent(std::string_view scenario, const trace::Trace&, EventId);
 
-/// Returns the metadata for a run up to `end`.
+/// Returns the metadata for a run up to `end`, without the defaults.
 SessionMetadata metadataOf(const trace::Trace&,
                            const std::vector<scenario::parser::PlannedLine>& interventions,
                            EventId end);
 
-/// Hashes the events in (after, last]. Of a long range, only the end is hashed.
-std::uint32_t fingerprintOf(const trace::Trace&, EventId after, EventId last);
-
-/// Hashes an event's kind, nodes and payload type, but no numbers.
-std::uint32_t signatureOf(const trace::Event&);
-
-/// Returns the signature of the step that ends with `last`: the signature of the step's note, or
-/// else of the event that began the step.
-std::uint32_t signatureOfStep(const trace::Trace&, EventId last);
+EventAnchor anchorOf(const trace::Trace&, EventId);
 
 } // namespace lightcone::session

@@ -146,8 +146,9 @@ public:
     [[nodiscard]] virtual bool isUnsimulated() const { return false; }
 
     /// Returns the source that replaces an unsimulated source, and may take long. The new source
-    /// shares its common past with `relative`, the view of another branch.
-    virtual Result<SourcePtr> simulateSaved(const SourceView& /*relative*/, const Progress&)
+    /// shares its common past with `relative`, the view of another branch. The fork's event number
+    /// can differ from the saved one.
+    virtual Result<Fork> simulateSaved(const SourceView& /*relative*/, const Progress&)
     {
         return fail("this run cannot be branched");
     }

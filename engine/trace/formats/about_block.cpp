@@ -1,5 +1,7 @@
 #include "engine/trace/formats/about_block.h"
 
+#include "engine/trace/formats/stored_settings.h"
+
 #include <algorithm>
 #include <array>
 #include <set>
@@ -49,6 +51,7 @@ enum class AboutPart : std::uint8_t {
     Creator,
     Round,
     Stall,
+    Release,
 };
 
 /// The card's lists of words. A file identifies a list by its index in this array.
@@ -304,6 +307,10 @@ void writeRun(AboutWriter& out, const RunInfo& about)
     out.record(AboutPart::Seed, [&](ByteWriter& writer) { writer.fixed64(about.seed); });
     out.text(AboutPart::Scenario, about.scenario);
     out.text(AboutPart::Origin, about.origin);
+    if (const auto release = about.savedBy.value_or(std::string(currentRelease));
+        !about.scenario.empty() && !release.empty()) {
+        out.text(AboutPart::Release, release);
+    }
 }
 
 /// Returns true if the regions are valid. The limits are the same as for a scenario's `regions`
@@ -390,6 +397,9 @@ private:
             break;
         case AboutPart::Origin:
             whole.about.origin = bytes;
+            break;
+        case AboutPart::Release:
+            whole.about.savedBy = std::string(bytes);
             break;
         case AboutPart::Creator:
             whole.creator = bytes;
@@ -628,6 +638,7 @@ Bytes encodeAbout(const RunInfo& about, describe::ShapeTable& shapes, std::strin
 std::optional<DecodedAbout> decodeAbout(BytesView bytes)
 {
     AboutReader about;
+    about.whole.about.savedBy.emplace();
     ByteReader reader(bytes);
     while (reader.ok() && !reader.atEnd()) {
         const auto part = reader.varint();

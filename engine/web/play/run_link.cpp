@@ -21,6 +21,8 @@ std::string textOfLink(const RunLink& link)
 {
     auto marks = session::readMetadata(link.session);
     marks.answers.clear();
+    // A link runs only a shipped protocol, whose release determines the defaults.
+    marks.defaults.clear();
     const auto mode = session::readSelection(link.session);
     return fmt::format(
         "{}{} {}\n{}{}", linkHead, link.afterEvent / std::chrono::microseconds(1),

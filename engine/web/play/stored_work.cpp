@@ -1,5 +1,6 @@
 #include "engine/web/play/stored_work.h"
 
+#include "engine/session/saving/saved_settings.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/web/play/arguments.h"
 #include "engine/web/play/page_session.h"
@@ -17,7 +18,7 @@ constexpr std::string_view attemptHead = "#: attempt ";
 
 Result<scenario::parser::Scenario> withoutActs(const std::string& session)
 {
-    const auto parsed = scenario::parser::parseScenario(session);
+    const auto parsed = scenario::parser::parseScenario(session::migratedSession(session));
     return parsed
         ? scenario::parser::parseScenario(session::withMetadata(textOf(*parsed, false), {}))
         : parsed.error();

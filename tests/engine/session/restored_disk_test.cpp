@@ -42,9 +42,9 @@ RestoredRun runRestoring(const std::string& text)
     return run;
 }
 
-std::string ledByTheFirst(const std::string& settings = "")
+std::string ledByTheFirst()
 {
-    return "cluster raft nodes=3 latency=1ms " + settings + R"(
+    return R"(cluster raft nodes=3 latency=1ms
 fire n1 election
 run 50ms
 request put x 1 to n1
@@ -127,10 +127,27 @@ restart n2
                 Contains(HasSubstr("n2 has marked its disk as unusable and cannot start on it")));
 }
 
-TEST(RestoredDisk, AMajorityErasesAWriteOnlyWithTheGuardOfAnEarlierRelease)
+TEST(RestoredDisk, TheCheckFindsAWriteThatTheNodesHaveErased)
+{
+    EXPECT_THAT(
+        runRestoring(R"(cluster raft nodes=3 latency=1ms sync=50ms mistake=acknowledgesBeforeDurable
+fire n1 election
+run 500ms
+disk n1 save
+request put order 1 to n1
+until replied
+crash n1
+crash n2
+crash n3
+expect no write erased
+)")
+            .failures,
+        Contains(HasSubstr(" was acknowledged at ")));
+}
+
+TEST(RestoredDisk, AMajorityErasesNoWrite)
 {
     const auto erased = Contains(HasSubstr(" was acknowledged at "));
-    EXPECT_THAT(runRestoring(ledByTheFirst("release=0.5") + olderMajority).failures, erased);
     const auto run = runRestoring(ledByTheFirst() + olderMajority
                                   + "expect n1.up and not n2.up and not n3.up\n");
     EXPECT_THAT(run.failures, Not(Contains(HasSubstr("expect"))));
@@ -154,7 +171,6 @@ run 2s
 expect no write erased
 )");
     const auto erased = Contains(HasSubstr(" was acknowledged at "));
-    EXPECT_THAT(runRestoring(ledByTheFirst("release=0.5") + lines).failures, erased);
     const auto run = runRestoring(ledByTheFirst() + lines);
     EXPECT_THAT(run.failures, Not(erased));
     EXPECT_THAT(run.notes,
@@ -179,8 +195,8 @@ restart n2
 /// Until n3 reports to n2, the copy of n3 looks as if the write had never reached it.
 TEST(RestoredDisk, ABackupKeepsWhatItDiscardsBeforeItCanKnow)
 {
-    const auto failuresIfCrashedAt = [](const std::string& time, const std::string& settings = "") {
-        return runRestoring("cluster replication " + settings + R"(
+    const auto failuresIfCrashedAt = [](const std::string& time) {
+        return runRestoring(R"(cluster replication
 at 1.3s crash monitor
 disk n1 save
 disk n3 save
@@ -195,7 +211,6 @@ at 4s expect no write erased
             .failures;
     };
     const auto erased = Contains(HasSubstr(" was acknowledged at "));
-    EXPECT_THAT(failuresIfCrashedAt("1.4s", "release=0.5"), erased);
     EXPECT_THAT(failuresIfCrashedAt("1.4s"), Not(erased));
     EXPECT_THAT(failuresIfCrashedAt("1.7s"), Not(erased));
 }

@@ -3,10 +3,10 @@
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/native/branching_session.h"
-#include "engine/session/saving/session_metadata.h"
+#include "engine/session/runner/repeated_trace.h"
+#include "engine/session/saving/saved_settings.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/event_text.h"
-#include "engine/trace/hash.h"
 #include "engine/trace/index.h"
 
 #include <algorithm>
@@ -37,13 +37,13 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
 }
 
 /// Returns the plan for a recording's scenario, or an error that says why the run cannot continue.
-Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
+Result<scenario::parser::PlanPtr> planOfRecorded(const trace::RunInfo& about,
                                                  scenario::parser::Protocols known)
 {
-    if (text.empty()) {
+    if (about.scenario.empty()) {
         return fail("this trace was not simulated, so it cannot be continued");
     }
-    auto parsed = scenario::parser::parseScenario(text);
+    auto parsed = scenario::parser::parseScenario(migratedScenarioOf(about));
     if (!parsed) {
         return fail("the scenario of this trace cannot be read: " + parsed.error().text());
     }
@@ -64,33 +64,17 @@ Result<std::unique_ptr<TracedSimulation>> repeatRecorded(const trace::Trace& rec
                                                          const scenario::parser::PlanPtr& plan,
                                                          const Progress& progress)
 {
-    auto simulation = std::make_unique<TracedSimulation>(plan);
-    trace::TraceHasher theirs;
-    trace::TraceHasher ours;
-    std::uint64_t compared = 0;
-    std::uint64_t steps = 0;
-    while (simulation->run().last().value < recorded.size() && simulation->advance()) {
-        const auto end = std::min(simulation->run().last().value, recorded.size());
-        for (; compared < end && theirs.value() == ours.value(); ++compared) {
-            theirs.add(recorded[EventId(compared + 1)]);
-            ours.add((*simulation->trace())[EventId(compared + 1)]);
-        }
-        if (theirs.value() != ours.value()) {
-            break;
-        }
-        if (++steps % 4096 == 0) {
-            progress.report(static_cast<double>(compared) / static_cast<double>(recorded.size()));
-            if (progress.cancelled()) {
-                return fail("cancelled");
-            }
-        }
+    auto repeated = repeatTrace(recorded, plan, progress);
+    if (!repeated) {
+        return repeated.error();
     }
-    if (compared < recorded.size() || theirs.value() != ours.value()) {
-        return fail(
-            fmt::format("this build does not reproduce the trace: it diverges at event {}; save "
-                        "the trace as a scenario to run the same actions in this build",
-                        compared + (theirs.value() == ours.value() ? 1 : 0)));
+    if (repeated->firstDifference) {
+        return fail(fmt::format(
+            "this build does not reproduce the trace: it diverges at event {}, so the trace cannot "
+            "be forked; save it as a scenario to run the same actions in this build",
+            repeated->firstDifference->value));
     }
+    auto simulation = std::move(repeated->simulation);
     auto& notes = simulation->trace()->annotations();
     for (const auto& each : notes.upTo(simulation->run().last())) {
         notes.remove(each.event, each.to); // the scenario's notes may be outdated
@@ -130,10 +114,7 @@ struct RecordedView final : SourceView
         if (trace->about().scenario.empty()) {
             return fail("this run was not simulated, so it has no scenario");
         }
-        const auto marks = metadataOf(
-            *trace, plan ? plan->interventions : std::vector<scenario::parser::PlannedLine>(),
-            last);
-        return {boost::system::in_place_value, withMetadata(trace->about().scenario, marks)};
+        return {boost::system::in_place_value, sessionOfTrace(*trace, last)};
     }
 };
 
@@ -147,7 +128,7 @@ public:
         , m_damage(recording.damage.value_or(""))
     {
         const auto& trace = *recording.trace;
-        const auto plan = planOfRecorded(trace.about().scenario, known);
+        const auto plan = planOfRecorded(trace.about(), known);
         m_view->plan = plan ? *plan : nullptr;
         m_view->whyNoPlan = plan ? "" : plan.error().message;
         m_view->lackedProtocol = !plan && node::findProtocol(trace.about().card.id) == nullptr;
@@ -183,7 +164,7 @@ public:
     {
         const auto& trace = *m_view->trace;
         const auto plan = m_view->plan  ? Result<scenario::parser::PlanPtr>(m_view->plan)
-            : m_view->hasLateProtocol() ? planOfRecorded(trace.about().scenario, node::catalog())
+            : m_view->hasLateProtocol() ? planOfRecorded(trace.about(), node::catalog())
                                         : fail(m_view->whyNoPlan);
         auto simulation = plan ? repeatRecorded(trace, *plan, progress) : plan.error();
         if (!simulation) {
@@ -215,17 +196,17 @@ private:
 Result<std::unique_ptr<TracedSimulation>> repeatRecording(const trace::Trace& trace,
                                                           const Progress& progress)
 {
-    const auto plan = planOfRecorded(trace.about().scenario, node::catalog());
+    const auto plan = planOfRecorded(trace.about(), node::catalog());
     return plan ? repeatRecorded(trace, *plan, progress) : plan.error();
 }
 
 std::unique_ptr<Session> recordedSession(const Recording& recording,
                                          scenario::parser::Protocols known)
 {
-
-    auto opening = InitialSessionState::withBranch(
-        "recorded", std::make_unique<RecordedSource>(recording, known));
-    opening.problem = recording.damage.value_or("");
+    auto source = std::make_unique<RecordedSource>(recording, known);
+    const auto plan = source->view(nullptr)->plan;
+    auto opening = InitialSessionState::withBranch("recorded", std::move(source));
+    opening.problem = recording.damage.value_or(plan ? plan->notice : "");
     return std::make_unique<BranchingSession>(std::move(opening));
 }
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 namespace lightcone::session {
@@ -15,6 +16,49 @@ std::size_t countActsBefore(const std::vector<scenario::parser::PlannedLine>& ac
 {
     return static_cast<std::size_t>(std::ranges::count_if(
         acts, [&](const auto& each) { return each.line.when->event < event; }));
+}
+
+/// Lets each kind of notice through once, because the branches of a session share its causes.
+class NoticeFilter
+{
+public:
+    /// Returns the branch's notice, or an empty string if the user has been told.
+    std::string take(const RestoredBranch& branch)
+    {
+        if (branch.endsEarly || branch.notice.empty()) {
+            return branch.notice;
+        }
+        const bool isFirst = !std::exchange(m_hasTold, true);
+        const bool isFirstDifference =
+            branch.plan->difference && !std::exchange(m_hasToldDifference, true);
+        return isFirst || isFirstDifference ? branch.notice : "";
+    }
+
+private:
+    bool m_hasTold = false;
+    bool m_hasToldDifference = false;
+};
+
+/// Returns the notice with which a session opens. A difference comes before retired settings, and
+/// the current branch before the others.
+std::string openingNoticeOf(const std::vector<RestoredBranch>& branches, NoticeFilter& notices)
+{
+    return notices.take(*std::ranges::max_element(branches, {}, [](const RestoredBranch& each) {
+        return std::tuple(each.endsEarly, each.plan->difference.has_value(), !each.notice.empty(),
+                          each.saved.current);
+    }));
+}
+
+/// Returns true if the branch is named after the act. The name has a message's event number, where
+/// the saved act has its type and ends.
+bool isNamedAfter(const std::string& name, const scenario::parser::PlannedLine& line)
+{
+    const auto named = faults::actions::parseAct(name);
+    const auto* saved = std::get_if<scenario::parser::MessageAction>(
+        std::get_if<scenario::parser::Act>(&line.line.statement));
+    const auto* numbered = named ? std::get_if<scenario::parser::MessageAction>(&*named) : nullptr;
+    return line.text == name
+        || (saved != nullptr && numbered != nullptr && saved->verb == numbered->verb);
 }
 
 /// Moves the branch's simulation into a source.
@@ -91,9 +135,11 @@ struct UnsimulatedView final : SourceView
 class UnsimulatedSource final : public Source
 {
 public:
-    UnsimulatedSource(RestoredBranch branch, std::shared_ptr<StateFinder> finder)
+    UnsimulatedSource(RestoredBranch branch, std::shared_ptr<StateFinder> finder,
+                      std::shared_ptr<NoticeFilter> notices)
         : Source(Abilities{})
         , m_branch(std::make_shared<const RestoredBranch>(std::move(branch)))
+        , m_notices(std::move(notices))
     {
         const auto marks = readMetadata(m_branch->saved.scenario);
         const auto end = savedEndOf(*m_branch->plan);
@@ -125,7 +171,7 @@ public:
     void fillSnapshot(Snapshot&) const override { }
     [[nodiscard]] bool isUnsimulated() const override { return true; }
 
-    Result<SourcePtr> simulateSaved(const SourceView& relative, const Progress& progress) override
+    Result<Fork> simulateSaved(const SourceView& relative, const Progress& progress) override
     {
         const auto* states = dynamic_cast<const SimulationStates*>(relative.states.get());
         auto branch = simulated(*m_branch, states != nullptr ? &states->view() : nullptr, progress);
@@ -133,17 +179,19 @@ public:
             return branch.error();
         }
         auto source = sourceOfSimulated(*branch, m_view->finder);
-        if (!branch->notice.empty()) {
-            source->reportProblem(branch->notice);
+        if (auto notice = m_notices->take(*branch); !notice.empty()) {
+            source->reportProblem(std::move(notice));
         }
-        return source;
+        const auto forkedAt = std::min(branch->saved.forkedAt, source->last());
+        return Fork{std::move(source), forkedAt};
     }
 
 private:
     static Result<RestoredBranch>
     simulated(const RestoredBranch& read, const SimulationView* relative, const Progress& progress)
     {
-        RestoredBranch branch{.saved = read.saved, .plan = read.plan, .origin = read.origin};
+        RestoredBranch branch{
+            .saved = read.saved, .plan = read.plan, .notice = read.notice, .origin = read.origin};
         if (const auto done = simulateBranch(branch, relative, progress); !done) {
             return done.error();
         }
@@ -151,6 +199,7 @@ private:
     }
 
     std::shared_ptr<const RestoredBranch> m_branch;
+    std::shared_ptr<NoticeFilter> m_notices;
     std::shared_ptr<UnsimulatedView> m_view = std::make_shared<UnsimulatedView>();
 };
 
@@ -160,18 +209,17 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
 {
     RestoredTree tree;
     const auto finder = std::make_shared<StateFinder>();
+    const auto notices = std::make_shared<NoticeFilter>();
+    tree.problem = openingNoticeOf(branches, *notices);
     for (auto& branch : branches) {
         const auto saved = branch.saved;
         const auto plan = branch.plan;
         const auto end = branch.simulation ? branch.simulation->run().last() : savedEndOf(*plan);
         const auto forkedAt = std::min(saved.forkedAt, end);
         const bool hasOwnScenario = branch.hasOwnScenario;
-        if (!branch.notice.empty() && (saved.current || tree.problem.empty())) {
-            tree.problem = branch.notice;
-        }
         auto source = branch.simulation
             ? sourceOfSimulated(branch, finder)
-            : SourcePtr(std::make_unique<UnsimulatedSource>(std::move(branch), finder));
+            : SourcePtr(std::make_unique<UnsimulatedSource>(std::move(branch), finder, notices));
         auto& track = tree.branches.add(
             saved.name, std::move(source),
             tree.branches.find(BranchId(static_cast<std::uint32_t>(saved.parent))), forkedAt);
@@ -179,7 +227,7 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
         const auto& acts = plan->interventions;
         const auto inherited = countActsBefore(acts, forkedAt);
         track.isCreatedByAct =
-            track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
+            track.parent && inherited < acts.size() && isNamedAfter(saved.name, acts[inherited]);
         restoreJoinedActs(track, *plan, inherited);
         if (saved.current) {
             tree.branches.setCurrent(track);

@@ -3,6 +3,7 @@
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/session/line_results.h"
 #include "engine/session/stepping/complete_step.h"
+#include "engine/trace/event_text.h"
 #include "engine/trace/origins.h"
 
 #include <algorithm>
@@ -207,7 +208,16 @@ std::size_t SimulatedSource::undoableActCount() const
 
 std::string SimulatedSource::undoableActLine(std::size_t number) const
 {
-    return (*run().interventions())[m_inherited.acts + number - 1].text;
+    // Prefer the recorded line, which has the event number of a message that a file names.
+    const auto& line = (*run().interventions())[m_inherited.acts + number - 1];
+    const auto& trace = *m_simulation->trace();
+    const auto event = undoableActEvent(number);
+    const bool isOnMessage = std::get_if<scenario::parser::MessageAction>(
+                                 scenario::interpreter::statementOf<scenario::parser::Act>(line))
+        != nullptr;
+    return isOnMessage && event && event <= last() && trace[event].kind == trace::Kind::Act
+        ? trace::textOf(trace[event])
+        : line.text;
 }
 
 EventId SimulatedSource::undoableActEvent(std::size_t number) const

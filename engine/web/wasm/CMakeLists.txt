@@ -60,6 +60,7 @@ unit(basics core describe language kv node)
 set_source_files_properties("${root}engine/core/held_signals.cpp" "${root}engine/core/output_file.cpp"
                             "${root}engine/core/processors.cpp" PROPERTIES HEADER_FILE_ONLY ON)
 unit(traces trace WITHOUT trace/formats)
+target_sources(traces PRIVATE "${root}engine/trace/formats/stored_settings.cpp")
 unit(event_texts trace/formats/text)
 unit(simulation faults sim)
 unit(analysis analysis

@@ -267,11 +267,21 @@ public:
             proposers += fmt::format("{}n{}", proposers.empty() ? "" : " ", proposer.value);
         }
         const bool isGrid = parameters.quorums == QuorumKind::Grid;
-        return {{"mode", describe::nameOf(parameters.mode)},
-                {"quorums", describe::nameOf(parameters.quorums)},
-                {isGrid ? "columns" : "q1", std::to_string(plan.quorums.phase1Size())},
-                {"q2", std::to_string(plan.quorums.phase2Size())},
-                {"proposers", proposers}};
+        std::vector<node::FixedParameter> fixed{
+            {"mode", describe::nameOf(parameters.mode)},
+            {"quorums", describe::nameOf(parameters.quorums)},
+            {isGrid ? "columns" : "q1", std::to_string(plan.quorums.phase1Size())},
+            {"q2", std::to_string(plan.quorums.phase2Size())},
+            {"proposers", proposers}};
+        // A lease is safe only if the acceptors honour it, and for as long as the leader assumes.
+        if (parameters.mode == Mode::Multi) {
+            fixed.push_back({"reads", describe::nameOf(parameters.reads)});
+            if (parameters.reads == ReadMode::Lease) {
+                fixed.push_back(
+                    {"electionTimeoutLow", toScenarioText(parameters.electionTimeoutLow)});
+            }
+        }
+        return fixed;
     }
 
     [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter& before,
@@ -279,6 +289,9 @@ public:
                                                         const node::Disk&) const override
     {
         using Kind = node::Reconfiguration::Kind;
+        if (before.name == "reads" || before.name == "electionTimeoutLow") {
+            return {}; // Members must agree on these, but the stored data does not depend on them.
+        }
         if (before.name == "mode") {
             return {Kind::Breaks, "a log and a single decree do not fit each other"};
         }

@@ -241,6 +241,26 @@ public:
         return 2 * whole > std::ssize(voters);
     }
 
+    /// A lease is safe only if the voters honour it, and for as long as the leader assumes. So
+    /// members must agree on these parameters, although the stored data does not depend on them.
+    [[nodiscard]] std::vector<node::FixedParameter>
+    fixedParameters(const node::Setup& setup) const override
+    {
+        const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
+        if (parameters.readMode != ReadMode::Lease) {
+            return {{"readMode", "no lease"}};
+        }
+        return {{"readMode", "lease"},
+                {"electionTimeoutLow", toScenarioText(parameters.electionTimeoutLow)}};
+    }
+
+    [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter&,
+                                                        const node::FixedParameter*,
+                                                        const node::Disk&) const override
+    {
+        return {};
+    }
+
     /// Returns the index of a committed entry that the leader's message contradicts, or 0. Each
     /// leader has all committed entries (§3.6.3), and terms never decrease along a log.
     [[nodiscard]] std::uint64_t contradicted(const node::Node& node,

@@ -1,4 +1,5 @@
 #include "engine/real/cluster/host/fixed/parameters.h"
+#include "engine/real/cluster/host/peer_gossip.h"
 #include "engine/session/runner/recording.h"
 #include "tests/engine/real/cluster/memory_filesystem.h"
 
@@ -37,6 +38,10 @@ TEST(FixedParameters, AreThoseThatGiveDataItsMeaning)
     const std::vector<std::tuple<std::string, std::string, Harm>> cases{
         {"raft", "heartbeat=10ms readMode=log", Harm::Works},
         {"paxos", "q1=3 q2=3 window=4", Harm::Works},
+        {"raft", "readMode=lease", Harm::Works},
+        {"raft readMode=lease", "electionTimeoutLow=200ms", Harm::Works},
+        {"paxos", "reads=lease", Harm::Works},
+        {"paxos reads=lease", "electionTimeoutLow=200ms", Harm::Works},
         {"paxos", "q1=4", Harm::Loses},
         {"paxos nodes=4", "quorums=grid columns=2", Harm::Loses},
         {"paxos", "proposers=n1", Harm::Loses},
@@ -57,6 +62,39 @@ TEST(FixedParameters, AreThoseThatGiveDataItsMeaning)
     for (const auto& [cluster, change, harm] : cases) {
         EXPECT_EQ(harmOfChange(cluster, cluster + " " + change), harm) << cluster << ' ' << change;
     }
+}
+
+TEST(FixedParameters, KeepRaftAndPaxosNodesWithDifferentLeasesApart)
+{
+    const auto gossipOf = [](NodeId self, const std::string& cluster) {
+        const auto plan =
+            preparePlan(scenario::parser::parseScenario("cluster " + cluster + "\n").value())
+                .value();
+        return PeerGossip(self, 0, {}, fixedParametersOf(*plan->protocol, *plan->setup));
+    };
+    const auto ignores = [](PeerGossip n1, const PeerGossip& n2) {
+        n1.onPeerConnected({.from = NodeId(2)});
+        EXPECT_TRUE(n1.handleUpdate(NodeId(2), n2.appendTo({})));
+        return n1.distrusted().contains(NodeId(2));
+    };
+    const std::vector<std::tuple<std::string, std::string, bool>> cases{
+        {"raft", "readMode=lease", true},
+        {"raft readMode=lease", "electionTimeoutLow=200ms", true},
+        {"raft readMode=lease", "electionTimeoutLow=0.15s leaseDriftBound=2", false},
+        {"raft", "readMode=log electionTimeoutLow=200ms", false},
+        {"paxos", "reads=lease", true},
+        {"paxos reads=lease", "electionTimeoutLow=200ms", true},
+        {"paxos reads=lease", "electionTimeoutLow=0.15s leaseDriftBound=2", false},
+        {"paxos", "preVote=false electionTimeoutLow=200ms", false},
+    };
+    for (const auto& [cluster, change, isIgnored] : cases) {
+        EXPECT_EQ(ignores(gossipOf(NodeId(1), cluster),
+                          gossipOf(NodeId(2), fmt::format("{} {}", cluster, change))),
+                  isIgnored)
+            << cluster << ' ' << change;
+    }
+    // A node of release 0.8 reports none of these parameters.
+    EXPECT_FALSE(ignores(gossipOf(NodeId(1), "raft readMode=lease"), {NodeId(2), 0, {}, {}}));
 }
 
 TEST(FixedParameters, LetAScriptChangeWhileNoSagaIsOpen)

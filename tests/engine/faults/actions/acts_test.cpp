@@ -126,6 +126,17 @@ TEST(Acts, NameOnlyWhatTheirLineNames)
     EXPECT_TRUE(stored(about, "network loss=much").link.empty());
 }
 
+TEST(Acts, PickAMessageByNameOrATimer)
+{
+    const std::string line = "pick Vote from n2 to n1 number 2";
+    const auto act = parseAct(line).value();
+    EXPECT_EQ(verbOf(act), Verb::Pick);
+    EXPECT_EQ(std::get<MessageAction>(act).name.value().number, 2U);
+    EXPECT_EQ(toText(act), line);
+    EXPECT_EQ(std::get<TimerAction>(parseAct("pick n1 from").value()).timer, "from");
+    EXPECT_FALSE(parseAct("pick Vote from n2 to"));
+}
+
 TEST(Acts, KnowOperatorsAlsoWhereAFileDoesNot)
 {
     auto about = clusterOf("load_balancer")->about;

@@ -57,6 +57,8 @@ public:
                 }
             }
         }
+        // A lease is safe only if its holder assumes the same length as the map service.
+        fixed.push_back({"lease", toScenarioText(parameters.lease)});
         return fixed;
     }
 
@@ -65,6 +67,9 @@ public:
                                                         const node::Disk&) const override
     {
         using Kind = node::Reconfiguration::Kind;
+        if (before.name == "lease") {
+            return {}; // Members must agree on the lease, but stored data does not depend on it.
+        }
         return {before.name == "strategy" ? Kind::Breaks : Kind::Loses,
                 "stored keys would be looked up in the wrong shards"};
     }

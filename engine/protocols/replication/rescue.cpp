@@ -413,9 +413,13 @@ public:
             fixed.push_back({"r", std::to_string(parameters.r), {}, false});
             fixed.push_back({"w", std::to_string(parameters.w), {}, false});
             fixed.push_back({"sloppy", fmt::to_string(parameters.sloppy), {}, false});
-        } else if (isSemiSync(parameters)) {
+            return fixed;
+        }
+        if (isSemiSync(parameters)) {
             fixed.push_back({"k", std::to_string(parameters.k), {}, false});
         }
+        // A lease is safe only if its holder assumes the same length as the monitor.
+        fixed.push_back({"lease", toScenarioText(parameters.lease)});
         return fixed;
     }
 
@@ -424,6 +428,9 @@ public:
                                                         const node::Disk&) const override
     {
         using Kind = node::Reconfiguration::Kind;
+        if (before.name == "lease") {
+            return {}; // Members must agree on the lease, but stored data does not depend on it.
+        }
         const auto value = now != nullptr ? now->value : std::string();
         if (before.name == "strategy" && (before.value == "quorum" || value == "quorum")) {
             return {Kind::Breaks, "a quorum store and a log cannot read each other's keys"};

@@ -40,6 +40,8 @@ TEST(FixedParameters, AreThoseThatGiveDataItsMeaning)
         {"paxos", "q1=3 q2=3 window=4", Harm::Works},
         {"raft", "readMode=lease", Harm::Works},
         {"raft readMode=lease", "electionTimeoutLow=200ms", Harm::Works},
+        {"replication", "lease=220ms minCopies=1", Harm::Works},
+        {"partitioning", "lease=500ms", Harm::Works},
         {"paxos", "reads=lease", Harm::Works},
         {"paxos reads=lease", "electionTimeoutLow=200ms", Harm::Works},
         {"paxos", "q1=4", Harm::Loses},
@@ -64,7 +66,7 @@ TEST(FixedParameters, AreThoseThatGiveDataItsMeaning)
     }
 }
 
-TEST(FixedParameters, KeepRaftAndPaxosNodesWithDifferentLeasesApart)
+TEST(FixedParameters, KeepNodesWithDifferentLeasesApart)
 {
     const auto gossipOf = [](NodeId self, const std::string& cluster) {
         const auto plan =
@@ -86,6 +88,12 @@ TEST(FixedParameters, KeepRaftAndPaxosNodesWithDifferentLeasesApart)
         {"paxos reads=lease", "electionTimeoutLow=200ms", true},
         {"paxos reads=lease", "electionTimeoutLow=0.15s leaseDriftBound=2", false},
         {"paxos", "preVote=false electionTimeoutLow=200ms", false},
+        {"replication", "lease=220ms", true},
+        {"replication strategy=chain", "lease=220ms", true},
+        {"replication", "lease=0.2s leaseDriftBound=2 minCopies=1", false},
+        {"replication strategy=quorum", "lease=220ms", false},
+        {"partitioning", "lease=500ms", true},
+        {"partitioning lease=500ms", "leaseDriftBound=2", false},
     };
     for (const auto& [cluster, change, isIgnored] : cases) {
         EXPECT_EQ(ignores(gossipOf(NodeId(1), cluster),

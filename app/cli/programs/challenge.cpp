@@ -89,6 +89,16 @@ std::string targetsText(const real::programs::ProgramSettings& settings,
     return text;
 }
 
+bool hasUncheckedTarget(const real::programs::ProgramSettings& settings,
+                        const real::programs::ProgramRunResult& run)
+{
+    using real::programs::TargetOutcome;
+    return settings.challenge != nullptr
+        && std::ranges::contains(real::programs::targetOutcomesOf(*settings.challenge, *run.trace,
+                                                                  EventId(run.trace->size())),
+                                 TargetOutcome::Status::NotChecked, &TargetOutcome::status);
+}
+
 void addTargets(boost::json::object& report, const real::programs::ProgramSettings& settings,
                 const real::programs::ProgramRunResult& run)
 {

@@ -16,4 +16,8 @@ std::string targetsText(const real::programs::ProgramSettings&,
 void addTargets(boost::json::object& report, const real::programs::ProgramSettings&,
                 const real::programs::ProgramRunResult&);
 
+/// Returns true if the run was too short to test a target of its challenge.
+bool hasUncheckedTarget(const real::programs::ProgramSettings&,
+                        const real::programs::ProgramRunResult&);
+
 } // namespace lightcone::cli

@@ -398,8 +398,9 @@ int runAndReport(const real::programs::ProgramSettings& settings, const Options&
 {
     const auto record = given.find("record");
     checkOutputs(settings, given, record);
-    return outcomeOfPrograms(settings, required(reportRun(settings, given, {record}).run))
-        .exitStatus();
+    const auto run = required(reportRun(settings, given, {record}).run);
+    const auto status = outcomeOfPrograms(settings, run).exitStatus();
+    return status == exitSuccess && hasUncheckedTarget(settings, run) ? exitUndecided : status;
 }
 
 int hostScenario(scenario::parser::Scenario scenario,

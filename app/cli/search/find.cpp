@@ -455,7 +455,9 @@ int findInSimulation(const std::string& scenario, const Options& given)
         print(findings, written);
         std::cout << (findings.list.empty() ? coverageText(findings, goal) : "");
     }
-    return findings.list.empty() ? exitSuccess : exitFailed;
+    return !findings.list.empty()   ? exitFailed
+        : findings.unreproduced > 0 ? exitUndecided
+                                    : exitSuccess;
 }
 
 } // namespace

@@ -71,11 +71,11 @@ TEST(CardAlarms, TheViewIsTooSmallForAWrite)
         EXPECT_THAT(alarmsWith(mode), IsEmpty());
         EXPECT_THAT(alarmsWith(mode + "nodes=2"), IsEmpty());
         EXPECT_THAT(alarmsWith(mode + "minCopies=1\ncrash n3"), IsEmpty());
-        EXPECT_THAT(alarmsWith(mode + "\ncrash n3"), testing::SizeIs(1));
+        EXPECT_THAT(alarmsWith(mode + "\ncrash n3"), ::testing::SizeIs(1));
         EXPECT_THAT(alarmsWith(mode + "\ncrash n3", "n1"), IsEmpty()) << "one member reports it";
-        EXPECT_THAT(alarmsWith(mode + "minCopies=3"), testing::SizeIs(1));
+        EXPECT_THAT(alarmsWith(mode + "minCopies=3"), ::testing::SizeIs(1));
     }
-    EXPECT_THAT(alarmsWith("acknowledge=semiSync k=2"), testing::SizeIs(1));
+    EXPECT_THAT(alarmsWith("acknowledge=semiSync k=2"), ::testing::SizeIs(1));
     EXPECT_THAT(alarmsWith("acknowledge=semiSync k=2 fallBack=true"), IsEmpty());
     EXPECT_THAT(alarmsWith("acknowledge=async\ncrash n3"), IsEmpty());
 }

@@ -36,7 +36,7 @@ bool isChangedDefault(const node::Card& card, const Setting& setting)
     }
     sim::Settings changed;
     return sim::isSetting(setting.key) && sim::assign(changed, setting.key, setting.value)
-        && changed != sim::Settings{};
+        && sim::settingText(changed, setting.key) != sim::settingText({}, setting.key);
 }
 
 /// Adds the saved defaults that have changed to the cluster line, unless the line sets them.

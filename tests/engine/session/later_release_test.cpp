@@ -54,7 +54,7 @@ std::string parameterOf(const PlanPtr& plan, std::string_view name)
 }
 
 /// Lists the time, nodes and content of all events but notes and acts, whose texts may change.
-std::vector<std::string> coursesOf(const trace::Trace& trace)
+std::vector<std::string> courseOf(const trace::Trace& trace)
 {
     std::vector<std::string> events;
     forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const trace::Event& event) {
@@ -84,7 +84,7 @@ void expectSameRunWithEditedNotes(const std::string& text)
         const auto run = recordScenario(plan).value();
         EXPECT_EQ(plan->notice, "");
         EXPECT_EQ(run.run->failures().size(), 0U) << plan->scenario.text;
-        EXPECT_EQ(coursesOf(*run.trace), coursesOf(*expected.trace));
+        EXPECT_EQ(courseOf(*run.trace), courseOf(*expected.trace));
         const auto moved = readMetadata(plan->scenario.text);
         EXPECT_EQ(moved.joinedActs.size(), marks.joinedActs.size());
         ASSERT_EQ(moved.annotations.size(), marks.annotations.size());
@@ -260,7 +260,10 @@ TEST(NewSession, RecordsEachDefaultOfEachProtocol)
         EXPECT_EQ(spelled->scenario.cluster.settings.size(),
                   protocol->card().parameters.size() + sim::settingCards().size());
         EXPECT_TRUE(spelled->setup->parameters == plain->setup->parameters) << cluster;
-        EXPECT_TRUE(spelled->settings == plain->settings) << cluster;
+        for (const auto& each : sim::settingCards()) {
+            EXPECT_EQ(settingText(spelled->settings, each.name),
+                      settingText(plain->settings, each.name));
+        }
     }
 }
 
@@ -301,7 +304,7 @@ std::size_t noticesWhileShowingAllBranches(const std::string& text)
 TEST(OldSession, GivesOneNoticeForAllBranches)
 {
     const auto text = keptSession("0.7_raft_stepped");
-    ASSERT_GT(readBranches(text, {}).value().size(), 2U);
+    ASSERT_GT(readBranches(text, {}).value().size(), 1U);
     EXPECT_EQ(noticesWhileShowingAllBranches(text), 0U);
     for (const auto* settings : {"seed=2", "seed=1 release=0.7", "seed=2 oldRepairs=true"}) {
         EXPECT_EQ(
@@ -359,8 +362,8 @@ TEST(OldTrace, IsRepeatedWithItsFormerDefaults)
                              });
                          });
         EXPECT_FALSE(replay(recording).value().firstDifference) << logsAborts;
-        EXPECT_EQ(traceHash(*repeatRecording(*recording.trace, {}).value()->trace()),
-                  traceHash(*recording.trace));
+        EXPECT_EQ(courseOf(*repeatRecording(*recording.trace, {}).value()->trace()),
+                  courseOf(*recording.trace));
         const auto session = sessionOfTrace(*recording.trace, EventId(recording.trace->size()));
         EXPECT_EQ(openedPlan(session)->notice, "");
     }

@@ -53,7 +53,7 @@ class Upgrade:
         history = ["--history", str(self.history)] if self.mode in LINEARIZABLE else []
         with subprocess.Popen(
                 [self.old / "lightcone-cli", "load", self.file, *self.load_options(), *history,
-                 "--rate", "40/s", "--duration", "1h", "--json"],
+                 "--rate", "40/s", "--duration", "3600s", "--json"],
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as process:
             try:
                 yield

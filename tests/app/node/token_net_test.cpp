@@ -53,13 +53,13 @@ TEST_F(TokenAtTheCommandLine, IsFoundForANodeWithFlagsOnly)
                               "--state-dir", at("state")},
                              at("node.log"));
     expectSuccess({"request", peer, "put x 1"});
-    expectSuccess({"request", peer, "campaign"});
+    expectSuccess({"request", peer, "addServer n1"});
 
     const auto file = at("data/operator-token");
     std::filesystem::rename(file, at("copy"));
-    expectRefusalThatNames(file, {"request", peer, "campaign"});
+    expectRefusalThatNames(file, {"request", peer, "addServer n1"});
     expectRefusalThatNames(file, {"member", "remove", control, "n1"});
-    expectSuccess({"request", peer, "campaign", "--token-file", at("copy")});
+    expectSuccess({"request", peer, "addServer n1", "--token-file", at("copy")});
     expectSuccess({"request", peer, "get x"});
     expectSuccess({"status", control});
 }
@@ -71,14 +71,15 @@ TEST_F(TokenAtTheCommandLine, IsFoundForAClusterOfInit)
     const auto peer = cluster.addresses.front().text();
     const auto file = cluster.path("cluster/n1/data/operator-token");
     expectSuccess({"request", peer, "put x 1"});
-    expectSuccess({"request", peer, "campaign"});
+    expectSuccess({"request", peer, "addServer n1"});
     expectSuccess({"status", cluster.controls.front().text()});
 
     std::filesystem::remove(file);
-    expectRefusalThatNames(file, {"request", peer, "campaign"});
+    expectRefusalThatNames(file, {"request", peer, "addServer n1"});
     expectSuccess({"request", peer, "get x"});
-    expectSuccess({"request", cluster.path("cluster/operator/cluster.toml"), "campaign"});
-    expectSuccess({"request", peer, "campaign", "--token-file", cluster.path("cluster/n1/token")});
+    expectSuccess({"request", cluster.path("cluster/operator/cluster.toml"), "addServer n1"});
+    expectSuccess(
+        {"request", peer, "addServer n1", "--token-file", cluster.path("cluster/n1/token")});
 }
 
 } // namespace

@@ -14,7 +14,6 @@
 #include "engine/real/support/hosting/saving.h"
 #include "engine/trace/parsed_number.h"
 
-#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fmt/format.h>
@@ -220,7 +219,11 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
     const auto& violations = run.verdict.violations;
     const auto outcome = outcomeOfPrograms(settings, run);
     const bool isUnknown = reporting.saysUnknown && outcome.exitStatus() == exitUndecided;
-    std::cout << fmt::format("{}: {} with {}: {}\n", isUnknown ? "UNKNOWN" : outcome.label(),
+    std::cout << fmt::format("{}: {} with {}: {}\n",
+                             isUnknown ? "UNKNOWN"
+                                 : outcome.hasPassed() && run.counts.sent == 0
+                                 ? "not checked, because no request was sent"
+                                 : outcome.label(),
                              settings.workload->name, language::counted(settings.nodes, "node"),
                              run.trace->about().card.title);
     if (!run.problem.empty()) {
@@ -334,16 +337,9 @@ ReportedRun runPrograms(const real::programs::ProgramSettings& settings,
 RunOutcome outcomeOfPrograms(const real::programs::ProgramSettings& settings,
                              const real::programs::ProgramRunResult& run)
 {
-    using scenario::interpreter::LineReport;
     RunOutcome outcome{!run.passed(), run.verdict.undecided};
     if (outcome.undecided.empty()) {
         outcome.undecided = undecidedExpectation(settings.scenario, run.lines);
-    }
-    const bool hasMetExpectation = std::ranges::any_of(run.lines, [](const LineReport& line) {
-        return line.isExpectation && line.status == LineReport::Status::Passed;
-    });
-    if (outcome.undecided.empty() && run.counts.sent == 0 && !hasMetExpectation) {
-        outcome.undecided = "no request was sent";
     }
     return outcome;
 }

@@ -57,7 +57,7 @@ TEST_F(CliTest, CheckPrintsDocumentedJson)
     EXPECT_EQ(keys[0].at("cannotBePlaced").at("lineEnded"), 11);
     EXPECT_EQ(keys[0].at("couldHold").as_array(), (boost::json::array{"2", "3"}));
     EXPECT_EQ(keys[0].at("order").as_array().size(), 2U);
-    EXPECT_EQ(keys[1].at("verdict"), "linearizable");
+    EXPECT_TRUE(keys[1].at("verdict").is_null()) << "nobody reads y";
 }
 
 // A leader with a slow clock trusts its lease although another node leads already.

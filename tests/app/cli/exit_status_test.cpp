@@ -42,7 +42,7 @@ TEST_F(ExitStatus, AnExpectationThatStopCutsShortOrSkipsIsUndecided)
     EXPECT_EQ(statusOf("run", "cluster raft\nstop\nexpect count(up) == 0\n"), 3);
     EXPECT_EQ(statusOf("run", "cluster raft\nrun 1s\nexpect history linearizable\n"), 3);
     EXPECT_EQ(statusOf("run",
-                       "cluster raft\nexpect eventually any(role == leader)\n"
+                       "cluster raft\nexpect eventually any(role == leader) within 2s\n"
                        "expect never any(term > 99)\nrun 2s\nstop\n"),
               0);
     EXPECT_EQ(printed().at(0).at("passed"), true);
@@ -93,14 +93,15 @@ TEST_F(ExitStatus, AWorkloadWithoutEvidenceIsUndecided)
     EXPECT_EQ(printed().at("verdict"), "undecided");
 }
 
-TEST_F(ExitStatus, ProgramsThatGotNoRequestAreUndecided)
+TEST_F(ExitStatus, ProgramsWhoseWorkloadHasNoVerdictAreUndecided)
 {
-    const std::string idle =
-        "cluster program workload=echo nodes=1 rate=0 time=10ms settle=0s "
-        "command=\"python3 " LIGHTCONE_SOURCE_DIR "/resources/nodes/echo.py\"\n";
-    EXPECT_EQ(statusOf("run --allow-program", idle), 3);
+    const std::string cluster =
+        "cluster program workload=broadcast nodes=1 rate=0 time=10ms settle=0s timeout=60s "
+        "command=\"python3 " LIGHTCONE_SOURCE_DIR "/resources/nodes/broadcast.py\"\n";
+    EXPECT_EQ(statusOf("run --allow-program", cluster), 3) << read("out");
     EXPECT_EQ(printed().at(0).at("good"), false);
-    EXPECT_EQ(statusOf("run --allow-program", idle + "expect count(up) == 1\n"), 0);
+    EXPECT_EQ(
+        statusOf("run --allow-program", cluster + "request broadcast 7 to n1\nuntil replied\n"), 0);
 }
 
 TEST_F(ExitStatus, AStrictImportNeedsEvidence)

@@ -14,7 +14,7 @@ using testing::HasSubstr;
 struct ScriptCase
 {
     std::string lines;
-    bool passes = false;
+    int status = 0; ///< the exit status
     std::vector<std::string> text; ///< the outcome of each line, then failures and remarks
 };
 
@@ -34,9 +34,8 @@ protected:
     {
         put("case.scenario", "cluster " + cluster + "\nrun 400ms\n" + expected.lines);
         const auto outcome = cli("run --allow-program --json " + at("case.scenario"));
-        ASSERT_EQ(outcome.status, expected.passes ? 0 : 1)
-            << cluster << "\n"
-            << expected.lines << outcome.out << outcome.err;
+        ASSERT_EQ(outcome.status, expected.status) << cluster << "\n"
+                                                   << expected.lines << outcome.out << outcome.err;
         const auto run = boost::json::parse(outcome.out).at(0);
         std::vector<std::string> text;
         for (const auto& line : run.at("lines").as_array()) {
@@ -59,25 +58,25 @@ protected:
         const std::string twoAreUp = "count(up) is 2, n1.up is true, n3.up is true, n2.up is false";
         return {
             {"expect always count(up) >= 2\ncrash n2\nexpect count(up) == 2\n",
-             true,
+             0,
              {"held", "done", "held"}},
             {"crash n2\nexpect count(up) == 3\n",
-             false,
+             1,
              {"done", "failed", "'expect count(up) == 3' does not hold at T: " + twoAreUp}},
             {"expect always count(up) == 3\ncrash n2\n",
-             false,
+             1,
              {"failed", "done", "'expect always count(up) == 3' was broken at T: " + twoAreUp}},
             {"expect never kind == crash\ncrash n2\n",
-             false,
+             1,
              {"failed", "done", "'expect never kind == crash' was broken at T"}},
             {"crash n2\nuntil count(up) == 3 within 20ms\nsay \"a\"\n",
-             false,
+             1,
              {"done", "failed", "not reached",
               "'until count(up) == 3 within 20ms' was not true in time at T: " + twoAreUp}},
-            {"expect eventually count(up) == 0 within 5s\nstop\n", true, {"not judged", "done"}},
-            {"expect broken\n", false, {"failed", "'expect broken' does not hold at T"}},
+            {"expect eventually count(up) == 0 within 5s\nstop\n", 3, {"not judged", "done"}},
+            {"expect broken\n", 1, {"failed", "'expect broken' does not hold at T"}},
             {"at 1ms say \"late\"\nrule drop any from n1 to n3 chance 0\n",
-             true,
+             0,
              {"done", "done", "'say \"late\"' ran late: it was scheduled for T, but ran at T",
               "'rule drop any from n1 to n3 chance 0' did nothing: no message matched the rule, or "
               "its probability never triggered it"}},
@@ -177,7 +176,7 @@ TEST_F(EverySource, NothingHoldsThatWasNotExamined)
     put("case.scenario",
         "cluster raft\nrun 10ms\nexpect history linearizable\nexpect never kind == crash\n");
     const auto idle = cli("run " + at("case.scenario"));
-    EXPECT_EQ(idle.status, 0);
+    EXPECT_EQ(idle.status, 3);
     EXPECT_THAT(idle.out, HasSubstr("not checked expect history linearizable"));
     EXPECT_THAT(idle.out, HasSubstr("is not checked: no read or write was answered"));
     EXPECT_THAT(idle.out, HasSubstr("not checked expect never kind == crash"));
@@ -190,7 +189,7 @@ TEST_F(EverySource, NothingHoldsThatWasNotExamined)
                           .at("invariants")
                           .at(0);
     EXPECT_EQ(rule.at("standing"), "not judged");
-    EXPECT_EQ(rule.at("holds"), true) << "as in earlier releases";
+    EXPECT_TRUE(rule.at("holds").is_null());
     const auto checked = boost::json::parse(cli("run --json " + at("election.scenario")).out)
                              .at(0)
                              .at("invariants")

@@ -54,6 +54,13 @@ protected:
         return files.run("sh line.sh");
     }
 
+    [[nodiscard]] std::string password() const
+    {
+        const auto assignment = connectCommand().substr(0, connectCommand().find(" redis-cli"));
+        const auto line = shell(assignment + "; echo $REDISCLI_AUTH");
+        return line.substr(0, line.find('\n'));
+    }
+
     void sees(const std::string& text)
     {
         SCOPED_TRACE(text);
@@ -87,8 +94,7 @@ protected:
     std::string command(const std::vector<std::string_view>& words)
     {
         auto contact = first();
-        contact.password = shell(connectCommand().substr(0, connectCommand().find(" redis-cli"))
-                                 + "; printf %s $REDISCLI_AUTH");
+        contact.password = password();
         redis::CommandConnection connection(run->loop(), contact);
         std::optional<std::string> text;
         connection.call(redis::commandOf(words), 1, std::chrono::seconds(60),
@@ -192,24 +198,23 @@ TEST_F(OtherClients, NeedAPasswordAtEachMemberOfRedisWhichIsInNoEventOrCommand)
     ASSERT_NO_FATAL_FAILURE(start("redis replicas=1 sentinels=1 chatter=true"));
     request("put x 1");
     sees("count(store.x == 1) == 2");
-    const auto password =
-        shell(connectCommand() + " config get requirepass | tail -1 | tr -d '\\n'");
-    ASSERT_GE(password.size(), 16U);
+    const auto secret = password();
+    ASSERT_GE(secret.size(), 16U);
     for (std::size_t i = 0; i < 3; ++i) {
         const auto port = run->report().members[i].address.port;
         EXPECT_THAT(shell(fmt::format("redis-cli -p {} ping", port)),
                     testing::StartsWith("NOAUTH"));
         EXPECT_EQ(shell(connectCommand(i) + " ping"), "PONG\n");
-        EXPECT_THAT(connectCommand(i), testing::Not(testing::HasSubstr(password)));
+        EXPECT_THAT(connectCommand(i), testing::Not(testing::HasSubstr(secret)));
     }
     const auto process = redis::countIn(redis::infoValue(command({"INFO"}), "process_id"));
-    EXPECT_THAT(shell(fmt::format("cat /proc/{}/cmdline", process)),
-                testing::Not(testing::HasSubstr(password)));
+    EXPECT_THAT(shell(fmt::format("xargs -0 echo < /proc/{}/cmdline", process)),
+                testing::Not(testing::HasSubstr(secret)));
     trace::forEach(events(), EventId(1), last(), [&](EventId, const trace::Event& event) {
         const auto text = event.payload ? describe::toText(event.payload->describe()) : "";
-        EXPECT_THAT(text,
-                    testing::Not(testing::AnyOf(testing::HasSubstr(password),
-                                                testing::HasSubstr("NOAUTH"))));
+        EXPECT_THAT(
+            text,
+            testing::Not(testing::AnyOf(testing::HasSubstr(secret), testing::HasSubstr("NOAUTH"))));
     });
 }
 

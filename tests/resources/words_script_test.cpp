@@ -123,6 +123,7 @@ TEST_P(Words, CoverTheNotesAndRefusalsInTheSources)
                                          "saga 7 is 77",
                                          "takes 7 as usual",
                                          "7, view 7: 7",
+                                         "7, view 7: 7; writes wait, because each needs 7 copies",
                                          "is rebuilt from a snapshot up to number 77",
                                          "shard 7 has 7 keys and is asked 7 times a second: too 7",
                                          "version 7: 7 7, 7 of 7 shards move",

@@ -103,7 +103,7 @@ TEST_F(ReplicationCauses, WritesWaitForASecondCopy)
 {
     for (const auto* mode : {"acknowledge=sync", "strategy=chain"}) {
         run(mode, "run 500ms\ncrash n2\nrun 1s\ncrash n3");
-        expectWords("Writes waited for another replica");
+        expectWords("n1 waited for another replica");
         EXPECT_THAT(faultsOf(EpisodeType::Outage), (Names{"crash", "crash"}));
     }
 }

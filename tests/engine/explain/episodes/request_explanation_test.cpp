@@ -365,7 +365,7 @@ TEST(NewRunExplanation, SaysThatATimedOutWriteWasExecutedIfAndOnlyIfADiskHasIt)
     EXPECT_EQ(seen.size(), 2U);
     EXPECT_THAT(run.textOf("c4#17"),
                 HasSubstr("s2 dropped the request in favour of a newer write"));
-    EXPECT_THAT(run.textOf("c2#63"), HasSubstr("After the client had timed out, r1 responded"));
+    EXPECT_THAT(run.textOf("c4#10"), HasSubstr("After the client had timed out, r1 responded"));
 }
 
 TEST(RequestExplanation, DoesNotCallAWriteExecutedThatACrashHasLost)
@@ -415,7 +415,7 @@ TEST(NewRunExplanation, NamesBothFaultsThatTookTheMajorityAndReportsTheSearchOnc
 
 TEST(NewRunExplanation, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
 {
-    const NewRunStories run("replication",
+    const NewRunStories run("replication minCopies=1",
                             {"partition {n1 n2} {n3 monitor}", "crash n3", "heal", "restart n3"});
     for (const auto* name : {"c6#2", "c8#1"}) {
         EXPECT_THAT(run.textOf(name),

@@ -476,7 +476,7 @@ TEST(IncidentCard, TheUtilisationOfACpuEqualsItsStepsTimesTheirLength)
 
 TEST(IncidentCard, AnOutageOutsideTheMainStallHasItsOwnDate)
 {
-    const ReportedRun run("cluster replication seed=1 clients=200\n"
+    const ReportedRun run("cluster replication minCopies=1 seed=1 clients=200\n"
                           "load loop=open rate=100/s mix=\"put:1 get:1\" keys=8\n"
                           "run 3.1s\ncrash n1\nrun 4.6s\ncut n2 n3\nrun 2.3s\n");
     EXPECT_THAT(firstCardOf(run, false),

@@ -44,10 +44,10 @@ TEST(BalancerRecovery, ASpikeEjectsNoBackendForLong)
     EXPECT_THAT(test::failedRecoveries(plan, 1), testing::IsEmpty()) << "a spike of load";
 }
 
-TEST(BalancerRecovery, FailsIfBackendsQueueWorkThatIsNeverWithdrawn)
+TEST(BalancerRecovery, FailsIfTheOnlyBackendStaysMarkedDown)
 {
-    auto plan = test::crowded(withSlowBackends("cancels=false queueLimit=1000"));
-    EXPECT_THAT(test::failedRecoveries(plan, 1), testing::SizeIs(1));
+    EXPECT_FALSE(
+        test::failedRecoveries(withSlowBackends("backends=1 healthyAfter=1000"), 9).empty());
 }
 
 TEST(BalancerRecovery, ManyClientsOnSlowProcessors)

@@ -45,7 +45,9 @@ TEST(DeafMember, APrimaryIsReplaced)
 TEST(DeafMember, AHeadOrTailStaysOutUntilItHearsAgain)
 {
     for (const auto& deaf : {std::vector{1U}, {2U}, {3U}, {1U, 2U}, {1U, 3U}, {2U, 3U}}) {
-        expectServiceBesideDeaf(chainOf(3), deaf);
+        auto parameters = chainOf(3);
+        parameters.minCopies = static_cast<std::uint32_t>(3 - deaf.size());
+        expectServiceBesideDeaf(parameters, deaf);
     }
 }
 

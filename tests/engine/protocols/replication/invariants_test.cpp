@@ -70,7 +70,7 @@ TEST(ReplicationInvariants, AnOldTailReadsOnlyUntilTheNewOneDoes)
 
 TEST(ReplicationInvariants, ARemovedTailReadsOnlyUntilTheNewViewAnswers)
 {
-    Watched watched("one unfenced primary", chainOf(3));
+    Watched watched("one unfenced primary", {.strategy = Strategy::Chain, .minCopies = 1});
     beginChain(watched);
     watched.lease(1, viewOf(3, {1}));
     watched.ask(1, kv::Put{"x", "2"}, 3);

@@ -96,7 +96,6 @@ TEST(ReplacedKeeper, GetsAWriteThatCountsItsOldDisk)
     cluster.ask(PutOver{"k", "a", {}}, coordinator);
     cluster.run(15ms);
     ASSERT_EQ(cluster.versionsAt(keeper, "k").size(), 1U);
-    cluster.act(sim::Cut{NodeId(keeper), NodeId(coordinator)});
     cluster.act(sim::ReplaceDisk{NodeId(keeper)});
     cluster.run(300ms);
     EXPECT_TRUE(cluster.versionsAt(slow, "k").empty()) << "no source has the write yet";

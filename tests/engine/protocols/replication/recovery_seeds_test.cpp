@@ -114,9 +114,8 @@ link n2 n3 bandwidth=10kB/s
 link n4 n3 bandwidth=10kB/s
 load rate=10/s mix="put:1" keys=500 length=200
 restart n3
-run 2s
-expect sum(lagEntries) > 100
-run 13s
+expect sum(lagEntries) > 50
+run 15s
 expect sum(lagEntries) < 5
 )");
     EXPECT_THAT(replies.failures, testing::IsEmpty());

@@ -58,14 +58,16 @@ std::optional<SavedRunDifference> differenceOfWordedParts(const trace::Trace& tr
                                                           bool keepsNumbers,
                                                           EventId firstLostAnchor)
 {
-    EventId same; // the end of the leading parts that match
+    // A part that matches, with its times and event numbers, vouches for the parts before it. Those
+    // may differ in words.
+    EventId same;
     EventId after;
     for (const auto& [last, print] : marks.fingerprints) {
-        if (last.value > trace.size()) {
+        if (last.value > trace.size() || (firstLostAnchor && last >= firstLostAnchor)) {
             break;
         }
         if (worded::fingerprintOf(trace, after, last) == print) {
-            same = same == after ? last : same;
+            same = last;
         } else if (keepsNumbers && !hasWordsIn(trace, after, last)) {
             return differenceAfter(same, last, trace, marks);
         }

@@ -491,6 +491,15 @@ protected:
         return real::cluster::posixFilesystem().read(path).value();
     }
 
+    [[nodiscard]] Bytes keptFile(std::string_view release, const std::string& name) const
+    {
+        const auto command =
+            fmt::format("tar -xf '{}/tests/data/released/{}.tar.xz' -C '{}' {}",
+                        LIGHTCONE_SOURCE_DIR, release, directory.path.string(), name);
+        EXPECT_EQ(std::system(command.c_str()), 0);
+        return contentOf(directory.path / name);
+    }
+
     [[nodiscard]] Recording open(BytesView content) const
     {
         const auto path = directory.path / "copy.flight";
@@ -509,6 +518,26 @@ TEST_F(ReleasedFlight, Of02IsRepeatedFromItsInputs)
     EXPECT_EQ(opened.trace->size(), 990U);
     EXPECT_EQ(lastStepOf(*opened.trace), EventId(990));
     EXPECT_EQ(opened.trace->about().parameters.find("catchUpWindow")->asUInt(), 0U);
+}
+
+// The file has all 758 events, but states only up to event 404.
+TEST_F(ReleasedFlight, Of05ContinuesItsStoredStatesWithRepeatedOnes)
+{
+    const auto opened = open(keptFile("0.5", "traces/recorder-fell-behind.flight"));
+    EXPECT_EQ(opened.damage, std::nullopt);
+    std::ostringstream out;
+    ASSERT_TRUE(trace::formats::saveLightcone(out, *opened.trace, EventId(758),
+                                              {.states = opened.states.get()}));
+    const auto saved = trace::formats::readLightcone(out.str(), "").value();
+    const std::array events{EventId(404), EventId(405), EventId(758)};
+    std::vector<bool> hasLaterField;
+    opened.states->visit(events, [&](EventId event, const trace::ClusterState& state) {
+        const auto& first = state.node(NodeId(1))->state;
+        EXPECT_TRUE(first == saved.states->at(event).node(NodeId(1))->state) << event.value;
+        hasLaterField.push_back(first.find("pace") != nullptr);
+        return true;
+    });
+    EXPECT_EQ(hasLaterField, (std::vector{false, true, true}));
 }
 
 // Each file is a later part of a run under load, so it begins with the nodes' states and disks.
@@ -530,10 +559,7 @@ TEST_F(ReleasedFlight, Of08HasTheKeptLayoutOfItsProtocol)
 
 TEST_F(ReleasedFlight, Of08OpensWhereverItIsTruncated)
 {
-    const auto command = fmt::format("tar -xf '{}/tests/data/released/0.8.tar.xz' -C '{}' traces",
-                                     LIGHTCONE_SOURCE_DIR, directory.path.string());
-    ASSERT_EQ(std::system(command.c_str()), 0);
-    const auto file = contentOf(directory.path / "traces/real_raft_recording.flight");
+    const auto file = keptFile("0.8", "traces/real_raft_recording.flight");
     const auto whole = open(file);
     ASSERT_EQ(whole.damage, std::nullopt);
     EventId before;

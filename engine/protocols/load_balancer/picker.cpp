@@ -95,7 +95,8 @@ void Picker::beginAtRandom(Dice& dice)
         if (parameters().algorithm == Algorithm::SmoothWeighted) {
             skipToRandomPick(list, m_turn, dice);
         } else if (parameters().algorithm == Algorithm::RoundRobin) {
-            m_turn.last = list[dice.below(list.size())].backend;
+            const auto next = list[dice.below(list.size())].backend;
+            m_turn.last = NodeId(next.value - 1);
             if (byRegion) {
                 m_turn.current[first] = m_turn.last.value;
             }

@@ -38,7 +38,7 @@ NodeSet Committer::awaitedJoiners(const Moment& moment) const
 /// acknowledgements.
 Index Committer::safeIndex() const
 {
-    if (waitsForMembers()) { // Rule: waitsForCopies
+    if (waitsForMembers()) {
         return m_commit;
     }
     const bool all = isSynchronous(parameters());

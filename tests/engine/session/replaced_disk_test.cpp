@@ -257,7 +257,7 @@ expect n3.conflicts == 0
 // n3 may have acknowledged writes alone.
 TEST(ReplacedDisk, AViewOfOnlyTheReplacedNodeServesNothing)
 {
-    EXPECT_THAT(failuresWhenReplacing(R"(cluster replication strategy=chain
+    EXPECT_THAT(failuresWhenReplacing(R"(cluster replication strategy=chain minCopies=1
 request put x 1
 at 1s partition {n3 monitor} {n1 n2}
 at 1.5s disk n3 replace

@@ -3,7 +3,7 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/picture_diagnostics.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/theme/picture_file.h"
 #include "views/dialogs/exports/export_job.h"

@@ -60,15 +60,17 @@ void print(const real::cluster::OperationResult& answered, Duration took,
     }
 }
 
-int exitStatusOfAnswer(const real::cluster::OperationResult& answered, const node::Card& card)
+int exitStatusOfAnswer(const node::Payload& request, const real::cluster::OperationResult& answered,
+                       const node::Card& card)
 {
     if (answered.answer != node::Answer::Done) {
         return answered.answer == node::Answer::Unknown ? exitUndecided : exitFailed;
     }
     trace::RunInfo about;
     about.card = card;
-    return answered.body && real::cluster::reportedFailure(about, *answered.body) ? exitFailed
-                                                                                  : exitSuccess;
+    return answered.body && real::cluster::reportedFailure(about, request, *answered.body)
+        ? exitFailed
+        : exitSuccess;
 }
 
 } // namespace
@@ -100,7 +102,7 @@ int request(const Arguments& arguments)
     const auto begin = real::cluster::steadyNow();
     const auto answered = submitAndWait(context, *cluster, body, *only);
     print(answered, real::cluster::steadyNow() - begin, names, given.has("json"));
-    return exitStatusOfAnswer(answered, cluster->protocol().card());
+    return exitStatusOfAnswer(*body, answered, cluster->protocol().card());
 }
 
 } // namespace lightcone::cli

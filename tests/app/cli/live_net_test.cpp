@@ -281,8 +281,11 @@ TEST_F(LiveCliTest, ALoadLeavesTheUsersKeysAloneUnlessItIsToldToUseThem)
 TEST_F(LiveCliTest, AFailedComparisonIsNoSuccess)
 {
     EXPECT_EQ(ask("get x"), 0) << "a missing key is a result";
-    EXPECT_EQ(ask("cas x 1 2"), 1);
+    EXPECT_EQ(ask("delete x"), 0);
+    EXPECT_EQ(ask("cas x 1 2"), 1) << "the key is missing";
     EXPECT_EQ(ask("cas x none 2"), 0);
+    EXPECT_EQ(ask("cas x 1 3"), 1) << "the key has another value";
+    EXPECT_EQ(ask("cas x 2 3"), 0);
     const auto never = load("--mix cas --json");
     EXPECT_EQ(never.status, 1);
     EXPECT_EQ(boost::json::parse(never.out).at("done"), 20);

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/query/query.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 #include "views/common/run/queries/query_completer.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"

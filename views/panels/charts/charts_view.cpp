@@ -3,7 +3,7 @@
 #include "engine/core/output_file.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/keys.h"
 #include "views/common/theme/picture_file.h"

@@ -1,6 +1,6 @@
 #include "views/window/commands/export_commands.h"
 
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/panels/charts/chart_frame.h"
 #include "views/panels/charts/chart_topic.h"

@@ -4,7 +4,7 @@
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/saving/typed_text.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"

@@ -16,7 +16,21 @@
 
 namespace lightcone::real::cluster {
 
-std::optional<std::string> reportedFailure(const trace::RunInfo& about, const node::Payload& reply)
+namespace {
+
+/// Returns true if the request compares its key with a value, as `cas x 1 2` does.
+bool expectsAValue(const node::Payload& request)
+{
+    const auto value = request.describe();
+    const auto* content = value.findFacet(describe::Facet::Content);
+    return content != nullptr && content->kind() == describe::ShapeKind::Optional
+        && !content->isEmptyOptional();
+}
+
+} // namespace
+
+std::optional<std::string> reportedFailure(const trace::RunInfo& about,
+                                           const node::Payload& request, const node::Payload& reply)
 {
     if (const auto row = analysis::requests::failureOf(about, reply)) {
         return about.card.pictures.failures[*row].words;
@@ -24,7 +38,10 @@ std::optional<std::string> reportedFailure(const trace::RunInfo& about, const no
     for (const auto& row : about.card.withoutEffect) {
         if (row.reply == reply.name()) {
             const auto value = reply.describe();
-            if (trace::CardEvaluator(about, &value).holds(row.when)) {
+            const trace::CardEvaluator fields(about, &value);
+            // A missing key is a result for a read, but fails a comparison.
+            if (fields.holds(row.when)
+                || (fields.holds("outcome=notFound") && expectsAValue(request))) {
                 return "without effect";
             }
         }
@@ -345,8 +362,9 @@ private:
     {
         const auto& answered = operation.answered;
         if (answered.answer == node::Answer::Done) {
-            if (const auto failure =
-                    answered.body ? reportedFailure(m_about, *answered.body) : std::nullopt) {
+            if (const auto failure = answered.body
+                    ? reportedFailure(m_about, *operation.body, *answered.body)
+                    : std::nullopt) {
                 ++m_result.failed;
                 ++m_result.failures[*failure];
             }

@@ -25,7 +25,9 @@ using node::LoadPlan;
 /// Returns the name of the failure that the reply to an executed request reports, or nullopt for a
 /// success. The card of `about` decides: a reply fails if the card lists it as a failure, such as
 /// "aborted", or as having no effect, such as a failed comparison.
-std::optional<std::string> reportedFailure(const trace::RunInfo& about, const node::Payload& reply);
+std::optional<std::string> reportedFailure(const trace::RunInfo& about,
+                                           const node::Payload& request,
+                                           const node::Payload& reply);
 
 /// One operation as the client saw it.
 struct LoadOperation

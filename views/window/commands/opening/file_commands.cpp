@@ -11,7 +11,7 @@
 #include "engine/session/watching/live_saving.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/stepping/manual_stepper.h"

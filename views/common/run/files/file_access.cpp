@@ -1,4 +1,4 @@
-#include "views/common/run/file_access.h"
+#include "views/common/run/files/file_access.h"
 
 #include "engine/trace/file_access.h"
 #include "views/common/run/run_view.h"

@@ -48,7 +48,8 @@ private:
 TEST(Experiment, ARunHasTheFigureOfItsPoint)
 {
     const std::string text =
-        "cluster replication acknowledge=async reads=any guarantees=none clients=9\n"
+        "cluster replication acknowledge=async reads=any guarantees=none clients=9 "
+        "cpuTime=0s spreadClients=false\n"
         "load loop=open rate=80/s duration=1s keys=2 mix=\"put:3 get:1\"\nat 400ms isolate "
         "primary\nat 3s heal\nvary nodes=3,4\nseeds 2\nmeasure ";
     const auto run = recorded(scenarioOf(studied(text + "p50").experiment, 3));

@@ -1,6 +1,7 @@
 #include "engine/lessons/rename_checks.h"
 
 #include "engine/core/ascii.h"
+#include "engine/describe/text.h"
 #include "engine/language/pairs.h"
 #include "engine/language/phrases.h"
 #include "engine/lessons/controls.h"
@@ -95,6 +96,19 @@ public:
                     return matchesTemplate(each.pattern, pair.text);
                 });
             }
+        }
+    }
+
+    /// Matches each word of a parameter's value, such as the steps in a saga's script.
+    void matchWordsOf(std::string_view text)
+    {
+        const auto isLetter = [](char each) { return ascii::isAlnum(each) || each == '_'; };
+        for (auto first = text.begin(); first != text.end();) {
+            const auto end = std::find_if_not(first, text.end(), isLetter);
+            if (first != end) {
+                matchText({first, end});
+            }
+            first = std::find_if(end, text.end(), isLetter);
         }
     }
 
@@ -273,6 +287,12 @@ unmatchedRenames(const scenario::parser::Scenario& lesson, const session::Record
     for (const auto& folder :
          {scenarios, scenarios / protocol, std::filesystem::path(lesson.file).parent_path()}) {
         pending.matchTranslationsIn(folder);
+    }
+    for (const auto& setting : lesson.cluster.settings) {
+        pending.matchWordsOf(setting.value);
+    }
+    for (const auto& parameter : run.trace->about().card.parameters) {
+        pending.matchWordsOf(describe::toText(parameter.byDefault));
     }
     matchLessonAndOffers(pending, lesson, run, {}, work);
     for (const auto& code : translatedLanguagesIn(scenarios)) {

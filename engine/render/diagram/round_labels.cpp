@@ -59,7 +59,8 @@ std::string roundTitleOf(const trace::Trace& trace, const Round& round, EventId 
     if (!title.isComplete || (readsMessage && !request)) {
         return hasRenamedRequest(round, vocabulary) ? std::string() : round.card->request;
     }
-    return Vocabulary{.staging = vocabulary.staging}.translate(title.text);
+    return Vocabulary{.staging = vocabulary.staging, .onRenamable = vocabulary.onRenamable}
+        .translate(title.text);
 }
 
 std::string roundResultOf(const trace::Trace& trace, const Round& round, EventId at,

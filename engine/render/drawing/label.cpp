@@ -193,7 +193,8 @@ MessageLabel labelOf(const trace::RunInfo& about, const node::Payload& payload, 
         label.text = ValueFormatter(about, &value).fillTemplate(*name, vocabulary);
     }
     label.text = isLabelled(payload, channel, vocabulary)
-        ? Vocabulary{.staging = vocabulary.staging}.translate(label.text)
+        ? Vocabulary{.staging = vocabulary.staging, .onRenamable = vocabulary.onRenamable}
+              .translate(label.text)
         : std::string();
     return label;
 }

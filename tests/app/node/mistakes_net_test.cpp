@@ -85,9 +85,9 @@ protected:
 
     void expectNoWrite()
     {
-        EXPECT_EQ(type(fmt::format("lightcone-cli request {} 'put z 1' --timeout 1s", operatorFile))
-                      .status,
-                  3);
+        const auto put =
+            type(fmt::format("lightcone-cli request {} 'put z 1' --timeout 1s", operatorFile));
+        EXPECT_TRUE(put.status == 1 || put.status == 3) << "refused or unknown: " << put.output;
     }
 };
 

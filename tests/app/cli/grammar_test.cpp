@@ -80,11 +80,11 @@ TEST_F(Grammar, EachVerbThatReadsAFileReadsTheStandardInput)
         EXPECT_LT(expectRead("election.scenario", words).status, 2) << words;
     }
     for (const auto* file : {"election.scenario", "a.lightcone"}) {
-        for (const auto* words :
-             {"show %", "state % --at 9", "when % 'any(up)'", "replay %", "export % --to csv",
-              "operations %", "explain %", "stats %", "check %"}) {
+        for (const auto* words : {"show %", "state % --at 9", "when % 'any(up)'", "replay %",
+                                  "export % --to csv", "operations %", "explain %", "stats %"}) {
             EXPECT_EQ(expectRead(file, words).status, 0) << words;
         }
+        EXPECT_EQ(expectRead(file, "check %").status, 3) << "the run only writes";
     }
     expectRead("a.lightcone", "follow %");
     expectRead("election.scenario", "advise %");
@@ -180,7 +180,7 @@ TEST_F(Grammar, EachVerbThatLooksIntoARunTakesSettingsAndAnOutput)
                    verb + " other.scenario");
         expectComplaint(verb + " a.lightcone --seed 2", "is not a scenario");
     }
-    EXPECT_EQ(cli("check election.scenario --set nodes=4").status, 0);
+    EXPECT_EQ(cli("check election.scenario --set nodes=4").status, 3) << "the run only writes";
     for (const std::string verb : {"show", "state --at 9", "when --query 'any(up)'", "operations",
                                    "explain", "stats", "compare a.lightcone"}) {
         const auto words = verb + " a.lightcone";
@@ -291,7 +291,7 @@ TEST_F(Grammar, ATimeStandsForAnEvent)
 TEST_F(Grammar, TimesHaveUnitsAndARunHasADuration)
 {
     for (const std::string time : {"10s", "1.5m", "10", "1e1"}) {
-        EXPECT_EQ(cli("check election.scenario --timeout " + time).status, 0) << time;
+        EXPECT_EQ(cli("check election.scenario --timeout " + time).status, 3) << time;
     }
     expectComplaint("check election.scenario --timeout 1000001s", "at most 1000000");
     for (const std::string verb : {"find", "host", "test", "watch", "challenge 1 python3"}) {

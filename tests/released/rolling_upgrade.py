@@ -30,14 +30,24 @@ MIXES = {
 }
 
 
+class RememberingCluster(Cluster):
+    last_output = ""
+
+    def cli(self, verb: str, *words: str) -> subprocess.CompletedProcess[str]:
+        answer = super().cli(verb, *words)
+        self.last_output = answer.stdout
+        return answer
+
+
 class Upgrade:
     def __init__(self, stack: contextlib.ExitStack, old: pathlib.Path, new: pathlib.Path,
                  mode: str) -> None:
         self.old, self.new, self.mode = old, new, mode
-        self.cluster = Cluster(stack, old, mode)
+        self.cluster = RememberingCluster(stack, old, mode)
         self.file = self.cluster.folder / "c/operator/cluster.toml"
         self.history = self.cluster.folder / "history.edn"
         self.keys: list[str] = []
+        self.numbers = itertools.count()
         if mode == "paxos":
             # Without the setting, only the upgraded nodes use pre-vote.
             for name in self.cluster.names:
@@ -70,19 +80,29 @@ class Upgrade:
         answer = self.cluster.cli(verb, *words)
         assert answer.returncode == 0, f"{self.cluster.programs}: {verb}: {answer.stdout}"
 
+    def write(self) -> bool:
+        """Returns false for a transaction that was aborted or compensated, as after a timeout."""
+        key = f"key{next(self.numbers):03}"
+        if self.cluster.write(key, 30):
+            self.keys.append(key)
+            return True
+        output = self.cluster.last_output
+        assert re.search("Aborted|compensated", output), f"{key} was not acknowledged: {output}"
+        print(f"  {key}: {output.strip()}")
+        return False
+
     def use_both_command_lines(self) -> None:
         cluster = self.cluster
         for cluster.programs in (self.old, self.new):
             try:
                 until(lambda: cluster.cli("status").returncode == 0, "the cluster is healthy")
             except AssertionError as error:
-                error.add_note(cluster.cli("status").stdout)
+                error.add_note(cluster.last_output)
                 raise
             if self.mode == "load_balancer":
                 self.succeed("request", "fetch page", "--timeout", "30s")
             else:
-                self.keys.append(f"key{len(self.keys):03}")
-                assert cluster.write(self.keys[-1], 30), f"{self.keys[-1]} was not acknowledged"
+                until(self.write, "a write is acknowledged")
             self.succeed("load", *self.load_options(), "--operations", "10")
 
     def run(self, reverse: bool) -> None:

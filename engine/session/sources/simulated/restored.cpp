@@ -22,21 +22,21 @@ std::size_t countActsBefore(const std::vector<scenario::parser::PlannedLine>& ac
 class NoticeFilter
 {
 public:
-    /// Returns the branch's notice, or an empty string if the user has been told.
+    /// Returns the branch's notice, or an empty string if such a notice has been reported.
     std::string take(const RestoredBranch& branch)
     {
         if (branch.endsEarly || branch.notice.empty()) {
             return branch.notice;
         }
-        const bool isFirst = !std::exchange(m_hasTold, true);
+        const bool isFirst = !std::exchange(m_hasReported, true);
         const bool isFirstDifference =
-            branch.plan->difference && !std::exchange(m_hasToldDifference, true);
+            branch.plan->difference && !std::exchange(m_hasReportedDifference, true);
         return isFirst || isFirstDifference ? branch.notice : "";
     }
 
 private:
-    bool m_hasTold = false;
-    bool m_hasToldDifference = false;
+    bool m_hasReported = false;
+    bool m_hasReportedDifference = false;
 };
 
 /// Returns the notice with which a session opens. A difference comes before retired settings, and

@@ -138,8 +138,8 @@ std::optional<std::string> LocalTransactionExecutor::perform(const Operation& op
     return std::nullopt;
 }
 
-/// Returns true if this transaction has moved the number beyond ±maxAmount, now or at any point of
-/// its version file. This check after each operation also keeps the arithmetic from overflowing.
+/// Returns true if this transaction has moved the number beyond ±maxAmount. This check after each
+/// operation also keeps the arithmetic from overflowing.
 bool LocalTransactionExecutor::isOutOfRange(const std::string& key) const
 {
     const auto found = m_numbers.find(key);
@@ -147,14 +147,15 @@ bool LocalTransactionExecutor::isOutOfRange(const std::string& key) const
         return false;
     }
     const auto& number = found->second;
-    if (!m_countermeasures.versionFile) {
-        return std::abs(number.value) > maxAmount;
-    }
+    // A version file may pass the limit in between, because it can sort a deposit before the
+    // withdrawal that made room for it. Its values only have to stay far from an overflow.
     auto value = number.record.base;
-    return std::ranges::any_of(number.record.file, [&](const Mark& mark) {
+    const auto nearsOverflow = [&](const Mark& mark) {
         value = applyFileEntry(value, mark);
-        return std::abs(value) > maxAmount;
-    });
+        return std::abs(value) > 100 * maxAmount;
+    };
+    return std::abs(number.value) > maxAmount
+        || std::ranges::any_of(number.record.file, nearsOverflow);
 }
 
 LocalTransactionExecutor::Number& LocalTransactionExecutor::at(const std::string& key)

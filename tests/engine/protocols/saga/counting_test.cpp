@@ -1,3 +1,4 @@
+#include "engine/describe/text.h"
 #include "tests/engine/protocols/saga/cluster.h"
 #include "tests/support/watched_nodes.h"
 
@@ -242,6 +243,7 @@ TEST(Counting, NoMoneyVanishesInAFullAccount)
              {&Parameters::semanticLock, &Parameters::versionFile, &Parameters::commutative}) {
             auto parameters = scripted(script, mode);
             parameters.*countermeasure = true;
+            SCOPED_TRACE(describe::toText(describe::toValue(parameters)));
             Cluster cluster(parameters);
             const auto balances = [&] {
                 return std::pair(cluster.amount("bank", "x"), cluster.amount("vault", "y"));

@@ -56,6 +56,8 @@ struct Operation
     bool missed = false;
     /// True for a Delete that certainly found a value.
     bool deleted = false;
+    /// True if the response came from a store that can hold several concurrent values of a key.
+    bool hasVersions = false;
 
     SmallText name{}; ///< as the history calls it: "read", "put"
     SmallText key{}; ///< empty in a history of a single object

@@ -110,6 +110,7 @@ void completeFromReply(History& history, std::size_t place, Instant at,
     const auto word = outcome != nullptr ? outcome->name() : std::string_view();
     auto value = outcome != nullptr ? optionalOf(result, "value") : Datum();
     const auto action = history.operations()[place].action;
+    history.operation(place).hasVersions = hasVersions;
     if (action == Action::Read && hasVersions && values->children().size() > 1) {
         history.operation(place).error = siblingsError;
         history.end(place, OperationStatus::Unknown, at);

@@ -143,6 +143,16 @@ TEST_F(ExitStatus, SiblingsLeaveOnlyTheirKeyUndecided)
     EXPECT_EQ(statusOf("check", quorum + siblings + staleRead), 1);
 }
 
+TEST_F(ExitStatus, AnUnansweredDeleteWithAContextHidesNothingInAStoreWithoutVersions)
+{
+    const std::string start =
+        "cluster replication clients=2\nrequest put x 1 from c1\nuntil replied\n"
+        "isolate c2\nrequest deleteOver x from c2\nuntil replied\n";
+    EXPECT_EQ(statusOf("check", start + "request get x from c1\nuntil replied\n"), 0)
+        << read("out") << read("err");
+    EXPECT_EQ(printed().at("unknown"), 1);
+}
+
 TEST_F(ExitStatus, RequestsWithAContextCauseNoFalseViolation)
 {
     const std::string get = "until replied\nrequest get y\nuntil replied\n";

@@ -42,11 +42,9 @@ std::string_view whyOutsideModels(const Operation& operation)
     if (operation.error.view() == history::siblingsError) {
         return "a read returned several concurrent values, and linearizability is defined for one";
     }
-    if (operation.error.view() == history::foreignReplyError) {
-        return "a response is not the result of a key-value operation";
-    }
-    return isPartialDelete(operation) ? "a delete with a context may leave other values of the key"
-                                      : "";
+    return operation.error.view() == history::foreignReplyError
+        ? "a response is not the result of a key-value operation"
+        : "";
 }
 
 /// Checks whether the history of one object is linearizable.
@@ -102,9 +100,12 @@ private:
     {
         const auto culprit = m_result.culprit;
         for (const auto place : m_part.indices) {
-            const auto why = whyOutsideModels(of(place));
-            if (culprit ? isPartialDelete(of(place)) && of(place).invoked < of(*culprit).closed
-                        : !why.empty()) {
+            auto why = culprit ? std::string_view() : whyOutsideModels(of(place));
+            if (culprit && of(*culprit).hasVersions && isPartialDelete(of(place))
+                && of(place).invoked < of(*culprit).closed) {
+                why = "a delete with a context may leave other values of the key";
+            }
+            if (!why.empty()) {
                 m_result.status = VerdictStatus::NotChecked;
                 m_result.whyUncheckable = why;
                 m_result.culprit.reset();

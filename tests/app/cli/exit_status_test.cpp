@@ -147,7 +147,7 @@ TEST_F(ExitStatus, AnUnansweredDeleteWithAContextHidesNothingInAStoreWithoutVers
 {
     const std::string start =
         "cluster replication clients=2\nrequest put x 1 from c1\nuntil replied\n"
-        "isolate c2\nrequest deleteOver x from c2\nuntil replied\n";
+        "rule drop any from c2\nrequest deleteOver x from c2\nuntil replied\n";
     EXPECT_EQ(statusOf("check", start + "request get x from c1\nuntil replied\n"), 0)
         << read("out") << read("err");
     EXPECT_EQ(printed().at("unknown"), 1);

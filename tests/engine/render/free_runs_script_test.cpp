@@ -172,8 +172,8 @@ TEST(FreeBoards, TheColumnOfASnapshotEndsWhereTheSnapshotEnds)
 
 TEST(FreeBoards, ABallotThatWonIsNotRefusedWhenItsLeaderIsReplaced)
 {
-    const FreeRun run("cluster paxos nodes=3 seed=3\nrun 1s\nload rate=20/s\nrun 200ms\n"
-                      "isolate leader\nrun 200ms\nheal\nrun 300ms\n");
+    const FreeRun run("cluster paxos nodes=3 preVote=false seed=3\nrun 1s\nload rate=20/s\n"
+                      "run 200ms\nisolate leader\nrun 200ms\nheal\nrun 300ms\n");
     bool wasRefused = false;
     trace::forEach(*run.trace, EventId(1), run.state.event, [&](EventId id, const auto& event) {
         wasRefused = wasRefused

@@ -49,10 +49,18 @@ TEST_P(ConsensusCauses, AnElectionFollowsFromWhatSilencedTheLeader)
 
 TEST_P(ConsensusCauses, TwoFaultsTakeTheMajorityTogether)
 {
-    const auto run = underLeader(GetParam() + " nodes=3",
-                                 "crash n2\nrun 200ms\ncut n1 n3\nrun 50ms\nclock n1 skew=+1ns");
-    for (const auto type : {EpisodeType::StepDown, EpisodeType::Unwon, EpisodeType::Outage}) {
-        EXPECT_THAT(faultNamesBehind(run, type), ElementsAre("crash", "cut")) << textOf(run);
+    for (const bool preVote : {true, false}) {
+        const auto run =
+            underLeader(fmt::format("{} nodes=3 preVote={}", GetParam(), preVote),
+                        "crash n2\nrun 200ms\ncut n1 n3\nrun 50ms\nclock n1 skew=+1ns");
+        std::vector types{EpisodeType::StepDown, EpisodeType::Outage};
+        // A Paxos node keeps its role during a pre-vote, so only a ballot counts as a campaign.
+        if (!preVote || GetParam() == "raft") {
+            types.push_back(EpisodeType::Unwon);
+        }
+        for (const auto type : types) {
+            EXPECT_THAT(faultNamesBehind(run, type), ElementsAre("crash", "cut")) << textOf(run);
+        }
     }
 }
 

@@ -112,7 +112,8 @@ public:
         makePeerGatekeeper();
         auto listening = listen();
         if (listening && !m_plan.tls) {
-            publishToken();
+            publishToken(filesystem(), m_plan.directory, *m_peerListener, m_controlListener.get(),
+                         m_log);
         }
         return listening;
     }
@@ -430,26 +431,6 @@ private:
         }
         m_controlListener = std::move(*control);
         return {};
-    }
-
-    /// Makes the users who may read the data directory operators. A node that cannot write the
-    /// token still serves, because only operators' requests need the token.
-    void publishToken()
-    {
-        auto addresses = m_peerListener->addresses();
-        if (m_controlListener) {
-            addresses.append_range(m_controlListener->addresses());
-        }
-        const auto token = generateToken(filesystem(), m_plan.directory, addresses);
-        if (!token) {
-            m_log(LogLevel::Error, "cannot write the operator's token",
-                  {{"why", token.error().text()}});
-            return;
-        }
-        m_peerListener->acceptToken(*token);
-        if (m_controlListener) {
-            m_controlListener->acceptToken(*token);
-        }
     }
 
     /// Schedules a flush to the explorers. The flush repeats while an explorer is connected.

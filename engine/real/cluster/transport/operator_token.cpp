@@ -1,5 +1,7 @@
 #include "engine/real/cluster/transport/operator_token.h"
 
+#include "engine/real/cluster/transport/transport.h"
+
 #include <array>
 #include <filesystem>
 #include <fmt/format.h>
@@ -70,6 +72,24 @@ Result<GeneratedToken> generateToken(Filesystem& files, const std::string& direc
         return written.error();
     }
     return token;
+}
+
+void publishToken(Filesystem& files, const std::string& directory, Listener& peer,
+                  Listener* control, const Log& log)
+{
+    auto addresses = peer.addresses();
+    if (control != nullptr) {
+        addresses.append_range(control->addresses());
+    }
+    const auto token = generateToken(files, directory, addresses);
+    if (!token) {
+        log(LogLevel::Error, "cannot write the operator's token", {{"why", token.error().text()}});
+        return;
+    }
+    peer.acceptToken(*token);
+    if (control != nullptr) {
+        control->acceptToken(*token);
+    }
 }
 
 std::optional<std::string> generatedTokenFor(const Address& address, const std::string& file)

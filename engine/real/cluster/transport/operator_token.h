@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/error.h"
+#include "engine/real/cluster/log.h"
 #include "engine/real/cluster/storage/filesystem.h"
 #include "engine/real/cluster/wire/address.h"
 
@@ -11,6 +12,8 @@
 
 /// Without TLS, a token in the Hello distinguishes an operator from the machine's other users.
 namespace lightcone::real::cluster {
+
+class Listener;
 
 /// Returns a new secret, as hexadecimal digits.
 Result<std::string> randomToken();
@@ -32,6 +35,11 @@ struct GeneratedToken
 
 Result<GeneratedToken> generateToken(Filesystem&, const std::string& directory,
                                      const std::vector<Address>& listening);
+
+/// Generates a token, and makes both ports accept it. `control` may be nullptr. A failure is only
+/// logged, because a node needs the token for nothing but operators' requests.
+void publishToken(Filesystem&, const std::string& directory, Listener& peer, Listener* control,
+                  const Log&);
 
 /// Returns the token in `file` if a node that listens on `address` has generated it. The process at
 /// that address has named the file and is not trusted, so it must get neither another node's token

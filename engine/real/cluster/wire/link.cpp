@@ -26,13 +26,13 @@ std::string shortened(std::string_view text)
 std::string whyNoCommonVersion(const Hello& hello)
 {
     const auto* program = hello.purpose == Purpose::Peer ? "peer" : "client";
-    const auto* remedy = hello.newest >= wireVersion ? "upgrade the node"
+    const auto* advice = hello.newest >= wireVersion ? "upgrade the node"
         : hello.purpose == Purpose::Peer             ? "stop all nodes, and upgrade them"
                                                      : "upgrade the client";
     return fmt::format("the {} is too {} for this node, because it speaks versions {} to {} of the "
                        "wire instead of {}: {}",
                        program, hello.newest < wireVersion ? "old" : "new", hello.oldest,
-                       hello.newest, wireVersion, remedy);
+                       hello.newest, wireVersion, advice);
 }
 
 } // namespace

@@ -63,7 +63,7 @@ void ProgressLine::report(const std::string& soFar)
 
 InterruptGuard::InterruptGuard(SecondSignal second)
     : m_onInterrupt(
-        std::signal(SIGINT, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
+          std::signal(SIGINT, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
     , m_onTerminate(
           std::signal(SIGTERM, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
     , m_onHangup(std::signal(SIGHUP, SIG_IGN))

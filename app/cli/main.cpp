@@ -223,8 +223,7 @@ int dispatch(const Arguments& arguments)
     }
     const auto rest = helps ? Arguments{"--help"} : Arguments(words.begin() + 1, words.end());
     guardMemory(verb->name);
-    return runReportingErrors(
-        verb->name, [&] { return verb->run(rest); }, verb->errorStatus);
+    return runReportingErrors(verb->name, [&] { return verb->run(rest); }, verb->errorStatus);
 }
 
 } // namespace

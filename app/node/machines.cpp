@@ -176,9 +176,8 @@ bool hasSeveralMachines(const std::vector<std::string>& hosts)
 
 bool hasRemoteHost(const std::vector<std::string>& hosts)
 {
-    return std::ranges::any_of(hosts, [](const auto& host) {
-        return !real::cluster::isLoopback({host, 0});
-    });
+    return std::ranges::any_of(
+        hosts, [](const auto& host) { return !real::cluster::isLoopback({host, 0}); });
 }
 
 std::vector<Machine> assignMachines(const InitOptions& requested, const node::Setup& setup,

@@ -64,9 +64,10 @@ std::string unprovenEndText(const OfflineDirectory& offline)
 /// interruption would let the node start as if it had all its data.
 Result<void> acceptUnprovenEnd(const RepairOptions& repair, const OfflineDirectory& offline)
 {
-    return offline.data.unprovenEnd ? acceptLogEnd(
-               real::cluster::posixFilesystem(), repair.settings.directory, offline.data.recovered)
-                                    : Result<void>();
+    return offline.data.unprovenEnd
+        ? acceptLogEnd(real::cluster::posixFilesystem(), repair.settings.directory,
+                       offline.data.recovered)
+        : Result<void>();
 }
 
 /// Returns one line for each configuration change that the node refuses.

@@ -375,10 +375,7 @@ private:
         }
     }
 
-    [[nodiscard]] mode_t firstMode() const
-    {
-        return m_old || isPrivate() ? privateMode : 0666;
-    }
+    [[nodiscard]] mode_t firstMode() const { return m_old || isPrivate() ? privateMode : 0666; }
 
     [[nodiscard]] int inheritRights(const detail::Descriptor& file) const
     {

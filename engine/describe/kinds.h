@@ -83,59 +83,36 @@ template <class T>
 concept AnyText = std::same_as<T, std::string>;
 
 template <class T>
-concept AnyMap = requires
-{
-    typename T::mapped_type;
-}
-&&!DescribedClass<T>;
+concept AnyMap = requires { typename T::mapped_type; } && !DescribedClass<T>;
 
 template <class T>
-concept AnySet = requires
-{
-    typename T::key_type;
-}
-&&!AnyMap<T> && !DescribedClass<T>;
+concept AnySet = requires { typename T::key_type; } && !AnyMap<T> && !DescribedClass<T>;
 
 template <class T>
-concept AnyList = !AnyText<T> && !AnyMap<T> && !AnySet<T> && !DescribedClass<T> && requires(T list)
-{
-    typename T::value_type;
-    list.push_back(std::declval<typename T::value_type>());
-    list.size();
-};
+concept AnyList =
+    !AnyText<T> && !AnyMap<T> && !AnySet<T> && !DescribedClass<T> && requires(T list) {
+        typename T::value_type;
+        list.push_back(std::declval<typename T::value_type>());
+        list.size();
+    };
 
 template <class T>
-concept HasFacets = requires
-{
-    facets(Tag<T>{});
-};
+concept HasFacets = requires { facets(Tag<T>{}); };
 
 template <class T>
-concept HasTones = requires
-{
-    tones(Tag<T>{});
-};
+concept HasTones = requires { tones(Tag<T>{}); };
 
 template <class T>
-concept HasTone = requires
-{
-    tone(Tag<T>{});
-};
+concept HasTone = requires { tone(Tag<T>{}); };
 
 template <class T>
-concept HasHelp = requires
-{
-    {
-        help(Tag<T>{})
-        } -> std::same_as<CommandHelp>;
+concept HasHelp = requires {
+    { help(Tag<T>{}) } -> std::same_as<CommandHelp>;
 };
 
 /// A type opts in with `constexpr bool hasCompiledCodec(Tag<T>)`. See compiled_codec.h.
 template <class T>
-concept HasCompiledCodec = requires
-{
-    requires hasCompiledCodec(Tag<T>{});
-};
+concept HasCompiledCodec = requires { requires hasCompiledCodec(Tag<T>{}); };
 
 namespace detail {
 

@@ -359,7 +359,7 @@ inline constexpr auto toneTable = tones(Tag<T>{});
 /// Returns the number, from 1, of the first row whose name is not among the described `Names`.
 /// Returns 0 if all rows are valid.
 template <class Names, class Rows>
-constexpr std::size_t misspeltRow(const Rows& rows, std::string_view Rows::value_type::*nameOf)
+constexpr std::size_t misspeltRow(const Rows& rows, std::string_view Rows::value_type::* nameOf)
 {
     std::size_t number = 0;
     for (const auto& row : rows) {

@@ -19,12 +19,9 @@ struct SharedRun
 /// caller holds the result of keepRun(), so equal runs have equal elements. ChangeEncoder uses this
 /// to skip unchanged elements.
 template <class T>
-concept HasSharedRuns = requires(const T& container, std::vector<SharedRun>& runs)
-{
+concept HasSharedRuns = requires(const T& container, std::vector<SharedRun>& runs) {
     container.listRuns(runs);
-    {
-        container.keepRun(std::size_t{})
-        } -> std::same_as<std::shared_ptr<const void>>;
+    { container.keepRun(std::size_t{}) } -> std::same_as<std::shared_ptr<const void>>;
 };
 
 } // namespace lightcone::describe

@@ -24,8 +24,8 @@ void addDiscarded(DiscardedWrites& writes, std::uint64_t index, const Entry& ent
 {
     std::visit(
         [&]<class Command>(const Command& command) {
-            if constexpr (std::is_constructible_v<kv::Operation,
-                                                  Command> && !std::is_same_v<Command, kv::Get>) {
+            if constexpr (std::is_constructible_v<kv::Operation, Command>
+                          && !std::is_same_v<Command, kv::Get>) {
                 writes.push_back({index, command});
             }
         },

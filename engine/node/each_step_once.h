@@ -29,9 +29,14 @@ public:
         return m_checker.observe(observation);
     }
 
-    void afterGap() requires HasAfterGap<Checker> { m_checker.afterGap(); }
+    void afterGap()
+        requires HasAfterGap<Checker>
+    {
+        m_checker.afterGap();
+    }
 
-    void addTo(Hasher& hasher) const requires HasFingerprint<Checker>
+    void addTo(Hasher& hasher) const
+        requires HasFingerprint<Checker>
     {
         addFingerprint(hasher, m_checker);
     }

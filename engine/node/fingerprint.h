@@ -17,17 +17,11 @@ namespace lightcone::node {
 /// A class that lists all its members for fingerprinting: `auto remembered() const { return
 /// std::tie(m_a, m_b); }`.
 template <class T>
-concept ListsItsMemory = requires(const T& value)
-{
-    value.remembered();
-};
+concept ListsItsMemory = requires(const T& value) { value.remembered(); };
 
 /// A class that hashes its own members, and omits those that do not affect its behaviour.
 template <class T>
-concept HashesItself = requires(const T& value, Hasher& hasher)
-{
-    value.addTo(hasher);
-};
+concept HashesItself = requires(const T& value, Hasher& hasher) { value.addTo(hasher); };
 
 template <class T>
 concept HasFingerprint = std::is_empty_v<T> || ListsItsMemory<T> || HashesItself<T>;

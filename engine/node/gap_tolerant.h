@@ -47,10 +47,7 @@ inline bool seesOnlyOneNode(const Observation& observation)
 }
 
 template <class Checker>
-concept HasAfterGap = requires(Checker checker)
-{
-    checker.afterGap();
-};
+concept HasAfterGap = requires(Checker checker) { checker.afterGap(); };
 
 /// Like HostedInvariant, for a checker that also has afterGap().
 template <class Checker>

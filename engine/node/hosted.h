@@ -45,40 +45,29 @@ struct Seat
 /// It may have a Session: see RemembersAnswers. A request type may provide its card: see
 /// describe::CommandHelp.
 template <class P>
-concept ProtocolClass =
-    std::copy_constructible<P> && std::constructible_from<P, Seat<P>> && requires(
-        P p, const Moment& moment, NodeId from, const typename P::Durable& durable,
-        typename P::Durable& disk, const typename P::Message& message,
-        const typename P::Request& request, const typename P::Write& write,
-        const typename P::Parameters& parameters, Out<P>& out)
-{
-    p.onStart(moment, durable, out);
-    p.onMessage(moment, from, message, out);
-    p.onRequest(moment, RequestId{}, request, out);
-    disk.apply(write);
-    {
-        P::card()
-        } -> std::same_as<Card>;
-    {
-        P::members(parameters)
-        } -> std::same_as<Result<std::vector<Member>>>;
-    {
-        P::invariants(SetupPtr{})
-        } -> std::same_as<std::vector<std::unique_ptr<Invariant>>>;
-};
+concept ProtocolClass = std::copy_constructible<P> && std::constructible_from<P, Seat<P>>
+    && requires(P p, const Moment& moment, NodeId from, const typename P::Durable& durable,
+                typename P::Durable& disk, const typename P::Message& message,
+                const typename P::Request& request, const typename P::Write& write,
+                const typename P::Parameters& parameters, Out<P>& out) {
+           p.onStart(moment, durable, out);
+           p.onMessage(moment, from, message, out);
+           p.onRequest(moment, RequestId{}, request, out);
+           disk.apply(write);
+           { P::card() } -> std::same_as<Card>;
+           { P::members(parameters) } -> std::same_as<Result<std::vector<Member>>>;
+           { P::invariants(SetupPtr{}) } -> std::same_as<std::vector<std::unique_ptr<Invariant>>>;
+       };
 
 /// A protocol whose clients keep a Session: a described struct that starts empty. Its hear() learns
 /// from each reply, and its ask() adds that knowledge to a request.
 template <class P>
-concept RemembersAnswers = requires(typename P::Session session, const typename P::Session& known,
-                                    const typename P::Request& request,
-                                    const typename P::Reply& reply)
-{
-    session.hear(request, reply);
-    {
-        known.ask(request)
-        } -> std::same_as<typename P::Request>;
-};
+concept RemembersAnswers =
+    requires(typename P::Session session, const typename P::Session& known,
+             const typename P::Request& request, const typename P::Reply& reply) {
+        session.hear(request, reply);
+        { known.ask(request) } -> std::same_as<typename P::Request>;
+    };
 
 /// Returns true if the reply has a kv::Outcome in its field `outcome`, and that outcome means that
 /// the client's session is lost.
@@ -220,10 +209,7 @@ const typename P::Durable& durableOf(const Disk& disk)
 }
 
 template <class Checker>
-concept NeedsWholeRun = requires
-{
-    requires Checker::needsWholeRun;
-};
+concept NeedsWholeRun = requires { requires Checker::needsWholeRun; };
 
 /// Adapts a checker to the Invariant interface. A checker is a copyable class with
 /// `std::optional<std::string> observe(const Observation&)`. A checker that could report a false

@@ -15,8 +15,9 @@ namespace {
 /// because searches perform millions of such actions.
 template <class T>
 constexpr bool concernsLedger = !(
-    std::is_same_v<T, Request> || std::is_same_v<T, Load> || std::is_same_v<T, StopLoad> || std::is_same_v<T, Annotation>
-    || requires(T action) { action.message; } || requires(T action) { action.when; });
+    std::is_same_v<T, Request> || std::is_same_v<T, Load> || std::is_same_v<T, StopLoad>
+    || std::is_same_v<T, Annotation> || requires(T action) { action.message; }
+    || requires(T action) { action.when; });
 
 /// Returns one action per link. The two directions of a link share one action if they have the same
 /// value.

@@ -39,7 +39,7 @@ struct SettingSpec
 };
 
 template <class T>
-SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings::*member,
+SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings::* member,
                         T minimum, T maximum)
 {
     return {name, text,
@@ -59,7 +59,7 @@ SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings
 }
 
 template <class T, class Parse, class Write>
-SettingSpec parsed(std::string_view name, std::string_view text, T Settings::*member, Parse parse,
+SettingSpec parsed(std::string_view name, std::string_view text, T Settings::* member, Parse parse,
                    Write write)
 {
     return {name, text,
@@ -74,18 +74,18 @@ SettingSpec parsed(std::string_view name, std::string_view text, T Settings::*me
             [=](const Settings& settings) { return write(settings.*member); }};
 }
 
-SettingSpec chance(std::string_view name, std::string_view text, double Settings::*member)
+SettingSpec chance(std::string_view name, std::string_view text, double Settings::* member)
 {
     return parsed(name, text, member, parseChance, chanceText);
 }
 
-SettingSpec time(std::string_view name, std::string_view text, Duration Settings::*member)
+SettingSpec time(std::string_view name, std::string_view text, Duration Settings::* member)
 {
     return parsed(name, text, member, faults::network::parseBoundedDuration,
                   [](Duration duration) { return toScenarioText(duration); });
 }
 
-SettingSpec latency(std::string_view name, std::string_view text, LatencyModel Settings::*member)
+SettingSpec latency(std::string_view name, std::string_view text, LatencyModel Settings::* member)
 {
     return parsed(name, text, member, parseLatency,
                   [](const LatencyModel& model) { return toText(model); });
@@ -102,7 +102,7 @@ Result<bool> readFlag(std::string_view words)
     return fail("expected true or false, found '" + std::string(words) + "'");
 }
 
-SettingSpec flagSetting(std::string_view name, std::string_view text, bool Settings::*member)
+SettingSpec flagSetting(std::string_view name, std::string_view text, bool Settings::* member)
 {
     return parsed(name, text, member, readFlag,
                   [](bool isSet) { return std::string(isSet ? "true" : "false"); });

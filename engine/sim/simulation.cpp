@@ -82,8 +82,8 @@ faults::actions::ClusterLayout simulatedLayoutOf(const node::Setup& setup, std::
 Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
                        const Settings& settings)
     : m_config(std::make_shared<const Config>(
-        Config{&protocol, setup, settings, memberSlotsOf(setup->members),
-               unstartedNodes(protocol, setup), checkedRegions(*setup, settings)}))
+          Config{&protocol, setup, settings, memberSlotsOf(setup->members),
+                 unstartedNodes(protocol, setup), checkedRegions(*setup, settings)}))
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, DiceStream::Network))

@@ -68,9 +68,10 @@ bool Simulation::isRestartingRegion() const
 Simulation::ActionValidator::Reason
 Simulation::ActionValidator::operator()(const RegionAction& act) const
 {
-    return simulation.expandRegionAction(act).empty() ? Reason(fmt::format(
-               "{} has nothing to {}", act.region, faults::actions::cardOf(act.verb).word))
-                                                      : std::nullopt;
+    return simulation.expandRegionAction(act).empty()
+        ? Reason(fmt::format("{} has nothing to {}", act.region,
+                             faults::actions::cardOf(act.verb).word))
+        : std::nullopt;
 }
 
 void Simulation::ActionHandler::operator()(const RegionAction& whole) const

@@ -118,7 +118,7 @@ MappedArena::~MappedArena()
             continue;
         }
 #endif
-        ::operator delete (segment.begin, std::align_val_t{alignment});
+        ::operator delete(segment.begin, std::align_val_t{alignment});
     }
 }
 
@@ -142,7 +142,7 @@ void MappedArena::addSegment(std::size_t minimum)
     if (!segment.mapped) {
         m_heapBytes += segment.size;
         segment.begin =
-            static_cast<std::byte*>(::operator new (segment.size, std::align_val_t{alignment}));
+            static_cast<std::byte*>(::operator new(segment.size, std::align_val_t{alignment}));
     }
     m_segments.push_back(segment);
     m_used = 0;

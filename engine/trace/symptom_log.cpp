@@ -33,8 +33,7 @@ void fitIntoNote(Symptom& symptom)
     symptom.text = describe::printableLine(describe::utf8Prefix(symptom.text, longest));
     for (auto* word : {&symptom.name, &symptom.node, &symptom.peer}) {
         *word = describe::printableLine(describe::utf8Prefix(*word, longest));
-        std::ranges::replace_if(
-            *word, [](char c) { return c == ' ' || c == '['; }, '_');
+        std::ranges::replace_if(*word, [](char c) { return c == ' ' || c == '['; }, '_');
     }
 }
 

@@ -58,8 +58,7 @@ void transactions(benchmark::State& state, ObjectKind objects, Isolation kept,
 
 void kafka(benchmark::State& state)
 {
-    compareSizes(
-        state, [](std::size_t size) { return logHistory(size, 1); }, {}, true);
+    compareSizes(state, [](std::size_t size) { return logHistory(size, 1); }, {}, true);
 }
 
 constexpr auto once = [](auto* each) {

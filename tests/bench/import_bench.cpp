@@ -35,8 +35,9 @@ std::filesystem::path writeLog(std::int64_t lines)
         out << fmt::format("{:07} ", i * 3)
             << (i % 5'000 == 0
                     ? fmt::format("TIMR S{}|T{} timeout, starts a new election\n", leader, term)
-                    : i % 5'000 == 1 ? fmt::format(
-                          "LEAD S{}|T{} has a majority, converting to leader\n", leader, term)
+                    : i % 5'000 == 1
+                    ? fmt::format("LEAD S{}|T{} has a majority, converting to leader\n", leader,
+                                  term)
                     : i % 2 == 0
                     ? fmt::format("LOG1 S{}|T{} -> S{} sending entries, prevIndex {} prevTerm {}\n",
                                   leader, term, peer, dice.below(100'000), term)

@@ -363,8 +363,7 @@ void measureWatching(const Plan& plan)
         boost::asio::io_context io(1);
         const auto alone = cluster.load(io, load).perSecond();
         const Listeners listeners(controls, token);
-        runUntil(
-            io, [&] { return listeners.areOpen(); }, 10s);
+        runUntil(io, [&] { return listeners.areOpen(); }, 10s);
         const auto before = listeners.entries();
         const auto watched = cluster.load(io, load).perSecond();
         const auto reported = static_cast<double>(listeners.entries() - before)
@@ -435,8 +434,7 @@ Duration ourGap(Lightcone& ours)
     bool back = false;
     ask([&](const real::cluster::OperationResult&) { back = true; });
     runUntil(io, [&] { return back; });
-    runUntil(
-        io, [] { return false; }, afterRestart);
+    runUntil(io, [] { return false; }, afterRestart);
     return gap;
 }
 
@@ -483,8 +481,7 @@ Duration etcdGap(Etcd& etcd)
         return connection != nullptr;
     };
     runUntil(io, isBack);
-    runUntil(
-        io, [] { return false; }, afterRestart);
+    runUntil(io, [] { return false; }, afterRestart);
     return gap;
 }
 

@@ -48,10 +48,8 @@ void askForEvents(MainWindow& window)
     const auto listed = [&] {
         return table->model().isUpToDate() && table->model().totalCount() > 0;
     };
-    timed(
-        "the slowest requests", [&] { window.actions()["operations"]->trigger(); }, listed);
-    timed(
-        "those behind p99", [&] { table->showSlowest(99); }, listed);
+    timed("the slowest requests", [&] { window.actions()["operations"]->trigger(); }, listed);
+    timed("those behind p99", [&] { table->showSlowest(99); }, listed);
     timed(
         "those never answered",
         [&] { table->findChild<QComboBox*>()->setCurrentText("No response"); }, listed);

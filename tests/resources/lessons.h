@@ -110,8 +110,7 @@ inline Recording performScenario(const std::string& name, const std::string& mis
 inline std::string testName(const std::string& name)
 {
     auto text = name;
-    std::ranges::replace_if(
-        text, [](char c) { return c == '/' || c == '-' || c == '.'; }, '_');
+    std::ranges::replace_if(text, [](char c) { return c == '/' || c == '-' || c == '.'; }, '_');
     return text;
 }
 

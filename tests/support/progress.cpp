@@ -287,9 +287,8 @@ private:
         while (!m_problem && !nodes.empty()
                && m_world.instant() < then.instant() + m_plan.servesWithin) {
             advance(100ms);
-            std::erase_if(nodes, [&](NodeId node) {
-                return m_plan.servesAgain({then, m_world, node});
-            });
+            std::erase_if(nodes,
+                          [&](NodeId node) { return m_plan.servesAgain({then, m_world, node}); });
         }
         m_figures.servedAgain = std::max(m_figures.servedAgain, m_world.instant() - then.instant());
         for (const auto node : nodes) {

@@ -349,7 +349,7 @@ int DesktopApp::drawPicture()
                                 .namedFigureJob(m_commandLine.request.toStdString(),
                                                 m_commandLine.episode.toStdString())({});
         return statusOfPicture(figure ? dialogs::exports::writeExportOutput(
-                                   *figure, m_theme, m_commandLine.picture, access)
+                                            *figure, m_theme, m_commandLine.picture, access)
                                       : figure.error());
     }
     waitForPicture(longestRun, [this] { return m_window->experiments().isUpToDate(); });

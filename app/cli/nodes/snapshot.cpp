@@ -177,7 +177,7 @@ void closeForRestore(OperatorConnection& link, real::cluster::ClusterClient& cli
         required(requestFor(client, fmt::format("get {}", real::cluster::restoreKey)));
     std::vector<NodeId> ids;
     while (ids.size() < count) {
-        ids.push_back(client.submit(client.addClient(), read, [](const auto&) {}).client);
+        ids.push_back(client.submit(client.addClient(), read, [](const auto&) { }).client);
     }
     const auto put = required(putRequest(client.protocol(), std::string(real::cluster::restoreKey),
                                          real::cluster::restoreValue(ids)));

@@ -316,7 +316,7 @@ ReportedRun runPrograms(const real::programs::ProgramSettings& settings,
     progress.cancelled = &wasInterrupted;
     const auto repeated = settings.repeats > 1
         ? std::optional(real::programs::repeatRun(
-            std::make_shared<const real::programs::ProgramSettings>(settings), progress))
+              std::make_shared<const real::programs::ProgramSettings>(settings), progress))
         : std::nullopt;
     auto run = repeated ? repeated->worst->result
                         : real::programs::run(settings, progress.cancelled, listener);

@@ -196,7 +196,7 @@ int advise(const Arguments& arguments)
         const ProgressLine shown(file);
         return required(search::experiment::findMitigations(session::RunPrefix::from(recording),
                                                             incident, shown.progress(),
-                                                            [](const MitigationResults&) {}),
+                                                            [](const MitigationResults&) { }),
                         file);
     }();
     const auto text = mitigationsText(found, {});

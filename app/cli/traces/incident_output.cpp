@@ -88,7 +88,7 @@ boost::json::array causeSharesJson(const std::vector<explain::incidents::CauseSh
                                               each.examples.empty()
                                                   ? boost::json::value()
                                                   : boost::json::value(analysis::requests::nameOf(
-                                                      each.examples.front().id, about))}});
+                                                        each.examples.front().id, about))}});
     }
     return all;
 }

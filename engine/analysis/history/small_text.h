@@ -18,10 +18,11 @@ public:
     SmallText() = default;
 
     template <class Text>
-        requires std::convertible_to<const Text&, std::string_view> SmallText(const Text& text)
-        {
-            store(std::string_view(text));
-        }
+        requires std::convertible_to<const Text&, std::string_view>
+    SmallText(const Text& text)
+    {
+        store(std::string_view(text));
+    }
 
     SmallText(const SmallText& other) { store(other.view()); }
     SmallText(SmallText&& other) noexcept

@@ -29,7 +29,7 @@ struct LatencyBreakdown
 struct BreakdownColumn
 {
     std::string_view name;
-    Duration LatencyBreakdown::*value;
+    Duration LatencyBreakdown::* value;
 };
 inline constexpr std::array breakdownColumns{BreakdownColumn{"queue", &LatencyBreakdown::queue},
                                              BreakdownColumn{"lost", &LatencyBreakdown::lost},

@@ -212,7 +212,7 @@ std::vector<PlotSeries> waiting(const MetricsCollector& meter, const TimeBuckets
 }
 
 std::vector<PlotSeries> byKind(const MetricsCollector& meter, const TimeBuckets& cut,
-                               BucketCounts MessageTypeTraffic::*which)
+                               BucketCounts MessageTypeTraffic::* which)
 {
     const FineTraffic narrow(meter, cut);
     const auto& traffic = narrow.get();
@@ -267,7 +267,7 @@ std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets&
 }
 
 std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets& cut,
-                               BucketCounts NodeWork::*which)
+                               BucketCounts NodeWork::* which)
 {
     return byNode(meter, cut, [&](const NodeWork& work, const TrafficCounter& traffic) {
         return gathered(work.*which, traffic, cut);

@@ -252,7 +252,7 @@ void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each
     };
     const auto arrival = each.deliveryOutcomeOf(each.sent, Kind::Deliver);
     const auto sent = each.answer ? sendOf(trace, each.answer)
-        : !arrival                ? EventId{}
+        : !arrival ? EventId{}
                    : each.first(Kind::Send, [&](EventId id, const trace::Event& event) {
                          const auto step = m_inputs.seesCauses ? event.cause : id;
                          return !isClient(event.node) && step >= arrival && step < each.next

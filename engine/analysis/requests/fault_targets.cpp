@@ -130,9 +130,8 @@ std::vector<std::vector<NodeId>> FaultTargets::sidesOf(const IsCut& isCut) const
 {
     std::vector<std::vector<NodeId>> sides;
     for (const auto member : m_ledger.layout().members) {
-        const auto side = std::ranges::find_if(sides, [&](const auto& each) {
-            return !isCut({each.front(), member});
-        });
+        const auto side = std::ranges::find_if(
+            sides, [&](const auto& each) { return !isCut({each.front(), member}); });
         (side != sides.end() ? *side : sides.emplace_back()).push_back(member);
     }
     return sides;

@@ -303,10 +303,11 @@ void PathBuilder::attributePeerWait(PartialPath& partial, const PeerWait& peerWa
         auto* later = slices.segments.empty() ? nullptr : &slices.segments.back();
         const bool isSame = later != nullptr && later->kind == pathSegment.kind
             && later->node == pathSegment.node
-            && (pathSegment.cause && later->cause ? std::ranges::is_permutation(
-                    pathSegment.cause->rootCauses, later->cause->rootCauses,
-                    &RootCause::hasSameSource)
-                                                  : !pathSegment.cause
+            && (pathSegment.cause && later->cause
+                    ? std::ranges::is_permutation(pathSegment.cause->rootCauses,
+                                                  later->cause->rootCauses,
+                                                  &RootCause::hasSameSource)
+                    : !pathSegment.cause
                         && (!later->cause || slices.reached - peerWait.since < lead));
         if (isSame) {
             slices.reached = later->from = *edge;

@@ -114,9 +114,10 @@ CausePtr withStoppedPeer(const CausePtr& cause, Instant at, const FaultCondition
     const bool waitsForOne = hasRootCauses(cause) && !cause->waits.empty()
         && cause->waits.back().peers.size() == 1
         && conditions.isActiveAt(cause->rootCauses.front().fault, at);
-    return waitsForOne ? withIncidentalFaults(
-               cause, crashOrPauseOf(cause->waits.back().peers.front(), at, conditions))
-                       : cause;
+    return waitsForOne
+        ? withIncidentalFaults(cause,
+                               crashOrPauseOf(cause->waits.back().peers.front(), at, conditions))
+        : cause;
 }
 
 RequestActivity activityOf(const RequestAnalysis& analysis, const Request& request,

@@ -293,9 +293,10 @@ const describe::Value* entryOfRound(const trace::RunInfo& about, const Round& ro
     const auto position = round.card != nullptr && !round.card->entries.empty()
         ? positionInRequest(about, round, request)
         : std::nullopt;
-    return position ? &trace::elementsOf(
-               trace::CardEvaluator(about, &request).find(round.card->entries))[*position]
-                    : nullptr;
+    return position
+        ? &trace::elementsOf(
+              trace::CardEvaluator(about, &request).find(round.card->entries))[*position]
+        : nullptr;
 }
 
 } // namespace lightcone::analysis::rounds

@@ -250,7 +250,7 @@ TriggerWithCause ElectionTracker::whySilent(NodeId receiver, Instant now) const
                  m_stepDown->reasons.empty()
                      ? nullptr
                      : std::make_shared<const analysis::requests::CauseChain>(
-                         m_stepDown->reasons.front().cause)};
+                           m_stepDown->reasons.front().cause)};
     }
     return found;
 }

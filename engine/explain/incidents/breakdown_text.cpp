@@ -141,7 +141,7 @@ std::vector<CauseListText> textOf(const Breakdown& breakdown, const trace::RunIn
                 || (list.rows.size() < maxRows && share >= minShare && !isOrdinary)) {
                 list.rows.push_back({areWaits ? std::to_string(std::lround(100 * share)) + " %"
                                               : render::withThousandsSeparators(
-                                                  static_cast<std::uint64_t>(each.amount)),
+                                                    static_cast<std::uint64_t>(each.amount)),
                                      textOf(each, about, vocabulary), share, each.examples});
             }
         }

@@ -182,14 +182,14 @@ private:
         return number == 0
             ? ""
             : formatPattern(
-                number == 1 ? one : several,
-                {{"number", render::withThousandsSeparators(number)},
-                 {"failure",
-                  m_vocabulary.translate(hasOneWord
-                                             ? analysis::requests::failureLabel(*words.begin())
-                                             : "answered with a failure")},
-                 {"time",
-                  episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
+                  number == 1 ? one : several,
+                  {{"number", render::withThousandsSeparators(number)},
+                   {"failure",
+                    m_vocabulary.translate(hasOneWord
+                                               ? analysis::requests::failureLabel(*words.begin())
+                                               : "answered with a failure")},
+                   {"time",
+                    episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
     }
 
     [[nodiscard]] std::string outage(const std::function<std::string(Instant)>& timeText) const
@@ -212,9 +212,10 @@ private:
                                      {{"what", text}, {"time", timeText(all.front().from)}});
             }
         }
-        return all.size() > 1 ? formatPattern(
-                   "{what}, in {number} intervals",
-                   {{"what", text}, {"number", render::withThousandsSeparators(all.size())}})
+        return all.size() > 1
+            ? formatPattern(
+                  "{what}, in {number} intervals",
+                  {{"what", text}, {"number", render::withThousandsSeparators(all.size())}})
             : all.back().open ? formatPattern("{what} so far", {{"what", text}})
                               : text;
     }
@@ -234,7 +235,7 @@ private:
 
     /// Returns the sentence for one kind of error. If such errors also occurred before any fault,
     /// the sentence may add their earlier rate.
-    [[nodiscard]] std::string errorText(std::uint64_t OutcomeCounts::*errors) const
+    [[nodiscard]] std::string errorText(std::uint64_t OutcomeCounts::* errors) const
     {
         const auto& tally = m_incident.impact.tally;
         const auto& before = m_incident.before;
@@ -248,11 +249,12 @@ private:
                 || (!isFailure && !trace::capabilitiesOf(m_about).readsLines)
             ? text
             : formatPattern(
-                "{what}, of {all} (before any fault: {number} of {earlier})",
-                {{"what", text},
-                 {"all", render::withThousandsSeparators(tally.succeeded + tally.errors())},
-                 {"number", render::withThousandsSeparators(before.*errors)},
-                 {"earlier", render::withThousandsSeparators(before.succeeded + before.errors())}});
+                  "{what}, of {all} (before any fault: {number} of {earlier})",
+                  {{"what", text},
+                   {"all", render::withThousandsSeparators(tally.succeeded + tally.errors())},
+                   {"number", render::withThousandsSeparators(before.*errors)},
+                   {"earlier",
+                    render::withThousandsSeparators(before.succeeded + before.errors())}});
     }
 
     [[nodiscard]] std::string violation() const
@@ -272,11 +274,11 @@ private:
         return !blocked
             ? ""
             : formatPattern(
-                blocked->count == 1 ? "{number} of {all} clients waited {time}"
-                                    : "{number} of {all} clients waited {time} or more",
-                {{"number", render::withThousandsSeparators(blocked->count)},
-                 {"all", render::withThousandsSeparators(blocked->of)},
-                 {"time", episodes::durationText(blocked->wait, m_about, m_vocabulary)}});
+                  blocked->count == 1 ? "{number} of {all} clients waited {time}"
+                                      : "{number} of {all} clients waited {time} or more",
+                  {{"number", render::withThousandsSeparators(blocked->count)},
+                   {"all", render::withThousandsSeparators(blocked->of)},
+                   {"time", episodes::durationText(blocked->wait, m_about, m_vocabulary)}});
     }
 
     /// Returns a sentence for each kind of impact, the worst first.
@@ -293,7 +295,7 @@ private:
             {Worst::Violation, m_incident.worst == Worst::Violation ? violation() : ""},
             {Worst::Outage, outage(timeText)}};
         std::array kinds{&OutcomeCounts::timedOut, &OutcomeCounts::refused, &OutcomeCounts::failed};
-        std::ranges::stable_sort(kinds, std::greater(), [&](std::uint64_t OutcomeCounts::*kind) {
+        std::ranges::stable_sort(kinds, std::greater(), [&](std::uint64_t OutcomeCounts::* kind) {
             return kind == &OutcomeCounts::failed ? tally.failed - m_incident.routineFailures
                 : isAtBaseline(m_incident, kind, m_about) ? 0
                                                           : tally.*kind;

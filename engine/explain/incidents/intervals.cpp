@@ -103,7 +103,8 @@ bool isNoMoreFrequent(std::uint64_t errorsDuring, const analysis::metrics::Outco
     return rise <= 0 || rise * rise < 4 * pooled * (1 - pooled) * (1 / earlier + 1 / later);
 }
 
-bool isAtBaseline(const Incident& incident, std::uint64_t analysis::metrics::OutcomeCounts::*errors,
+bool isAtBaseline(const Incident& incident,
+                  std::uint64_t analysis::metrics::OutcomeCounts::* errors,
                   const trace::RunInfo& about)
 {
     const auto& during = incident.impact.tally;

@@ -34,7 +34,7 @@ bool isNoMoreFrequent(std::uint64_t errorsDuring, const analysis::metrics::Outco
 /// Returns true if one kind of error also occurred before the first fault, and is not significantly
 /// more frequent in the incident. Only an imported history is judged this way: its clients see
 /// errors in a healthy system too, and it cannot be run again without the fault.
-bool isAtBaseline(const Incident&, std::uint64_t analysis::metrics::OutcomeCounts::*errors,
+bool isAtBaseline(const Incident&, std::uint64_t analysis::metrics::OutcomeCounts::* errors,
                   const trace::RunInfo&);
 
 /// Returns the intervals sorted by time. They do not overlap.

@@ -148,12 +148,13 @@ private:
     {
         const auto title = isOfRegion(group)
             ? format(
-                "No service in {region} for {duration}",
-                {{"region", m_incident.affected.region}, {"duration", lengthText(group.length)}})
+                  "No service in {region} for {duration}",
+                  {{"region", m_incident.affected.region}, {"duration", lengthText(group.length)}})
             : fill(group, "title", defaultTextsOf(group.stall.kind).first);
-        return group.intervals > 1 ? format(
-                   "{what}, in {number} intervals",
-                   {{"what", title}, {"number", render::withThousandsSeparators(group.intervals)}})
+        return group.intervals > 1
+            ? format(
+                  "{what}, in {number} intervals",
+                  {{"what", title}, {"number", render::withThousandsSeparators(group.intervals)}})
             : group.stall.open ? format("{what} so far", {{"what", title}})
                                : title;
     }
@@ -329,9 +330,10 @@ private:
 
     [[nodiscard]] std::string retriesOf(const IncidentStall& group) const
     {
-        return group.retryDelay > Duration::zero() ? format(
-                   "Clients retried up to {time} later.", {{"time", lengthText(group.retryDelay)}})
-                                                   : "";
+        return group.retryDelay > Duration::zero()
+            ? format("Clients retried up to {time} later.",
+                     {{"time", lengthText(group.retryDelay)}})
+            : "";
     }
 
     const Incident& m_incident;

@@ -163,10 +163,7 @@ struct RemoveRule
 /// prints and narrates the form, and other code treats all such forms alike. conditionText()
 /// returns the words after the node.
 template <class Form>
-concept NodeConditionForm = requires(const Form& act)
-{
-    act.conditionText();
-};
+concept NodeConditionForm = requires(const Form& act) { act.conditionText(); };
 
 struct SetClock
 {

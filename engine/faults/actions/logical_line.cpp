@@ -305,9 +305,11 @@ SourcePosition SourceText::positionAt(std::size_t offset) const
 bool LogicalLine::beginsContinuation(std::size_t index) const
 {
     return index < words.size()
-        && std::ranges::any_of(source.segments, [&](const SourceText::Segment& segment) {
-               return segment.offset > 0 && segment.offset == words[index].begin;
-           });
+        && std::ranges::any_of(
+               source.segments,
+               [&](const SourceText::Segment& segment) {
+                   return segment.offset > 0 && segment.offset == words[index].begin;
+               });
 }
 
 SourceText LogicalLine::part(std::size_t begin, std::size_t end) const

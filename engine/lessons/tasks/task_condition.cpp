@@ -161,7 +161,7 @@ bool TaskCondition::isConnected(const trace::ClusterState& state) const
     const auto touchesOurs = [&](const std::string& text) {
         const auto line = scenario::parser::parseLine(text);
         const auto* rule = line ? std::get_if<scenario::parser::AddRule>(
-                               std::get_if<scenario::parser::Act>(&line->statement))
+                                      std::get_if<scenario::parser::Act>(&line->statement))
                                 : nullptr;
         return rule == nullptr || (fits(rule->from) && fits(rule->to));
     };

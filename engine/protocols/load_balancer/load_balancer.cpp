@@ -38,11 +38,10 @@ TierRoute routeOf(const Message& message)
 }
 
 template <class View, class T>
-concept HandlesMessage = requires(View role, const node::Moment& moment, const T& message,
-                                  LoadBalancer::Out& out)
-{
-    role.onMessage(moment, NodeId{}, message, out);
-};
+concept HandlesMessage =
+    requires(View role, const node::Moment& moment, const T& message, LoadBalancer::Out& out) {
+        role.onMessage(moment, NodeId{}, message, out);
+    };
 
 } // namespace
 

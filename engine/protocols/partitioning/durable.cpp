@@ -282,10 +282,9 @@ void perform(Directory& map, const Answer& write)
 }
 
 template <class T>
-constexpr bool isOfMap =
-    std::is_same_v<
-        T,
-        FoundMap> || std::is_same_v<T, SetStore> || std::is_same_v<T, SetWishes> || std::is_same_v<T, WishJoin> || std::is_same_v<T, BeginChange> || std::is_same_v<T, HandOver> || std::is_same_v<T, EndChange> || std::is_same_v<T, Answer>;
+constexpr bool isOfMap = std::is_same_v<T, FoundMap> || std::is_same_v<T, SetStore>
+    || std::is_same_v<T, SetWishes> || std::is_same_v<T, WishJoin> || std::is_same_v<T, BeginChange>
+    || std::is_same_v<T, HandOver> || std::is_same_v<T, EndChange> || std::is_same_v<T, Answer>;
 
 } // namespace
 

@@ -14,18 +14,15 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 template <class T>
-concept IsForOperators = requires(OperatorHandler role, const node::Moment& moment,
-                                  const T& request, Partitioning::Out& out)
-{
-    role.handleRequest(moment, RequestId{}, request, out);
-};
+concept IsForOperators =
+    requires(OperatorHandler role, const node::Moment& moment, const T& request,
+             Partitioning::Out& out) { role.handleRequest(moment, RequestId{}, request, out); };
 
 template <class View, class T>
-concept HandlesMessage = requires(View role, const node::Moment& moment, const T& message,
-                                  Partitioning::Out& out)
-{
-    role.onMessage(moment, NodeId{}, message, out);
-};
+concept HandlesMessage =
+    requires(View role, const node::Moment& moment, const T& message, Partitioning::Out& out) {
+        role.onMessage(moment, NodeId{}, message, out);
+    };
 
 } // namespace
 

@@ -96,7 +96,7 @@ public:
             forgetUnsent(step);
         }
         m_learned[step.place()].observe(
-            step, [](const LearnedSlots::Item&) {},
+            step, [](const LearnedSlots::Item&) { },
             [&](const LearnedSlots::Item& item) {
                 auto* slot = m_slots.findOrCreate(item.slot);
                 if (slot == nullptr || slot->chosen.ballot != 0) {
@@ -201,7 +201,7 @@ public:
             return verdict;
         }
         m_learned[step.place()].observe(
-            step, [](const LearnedSlots::Item&) {},
+            step, [](const LearnedSlots::Item&) { },
             [&](const LearnedSlots::Item& item) {
                 auto* known = m_slots.findOrCreate(item.slot);
                 if (known == nullptr) {

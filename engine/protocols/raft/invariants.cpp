@@ -503,7 +503,7 @@ public:
         const bool isNew = !std::exchange(seen.looked, true);
         Verdict verdict;
         StepReplies().forEach(
-            step, seen.applied, [](Index) {},
+            step, seen.applied, [](Index) { },
             [&](RequestId request, const kv::Result& result) {
                 const auto read = takeRead(seen, machine, request);
                 const bool isOld = !isNew && machine.lastApplied() < read.committed;
@@ -617,7 +617,7 @@ public:
                         verdict = checkDurable(step, index);
                     }
                 },
-                [](RequestId, const kv::Result&) {});
+                [](RequestId, const kv::Result&) { });
         }
         applied = machine.lastApplied();
         return verdict;

@@ -20,11 +20,10 @@ namespace lightcone::protocols::replication {
 namespace {
 
 template <class Handler, class Held>
-concept HandlesMessage = requires(Handler role, node::Moment moment, Held held,
-                                  Replication::Out out)
-{
-    role.onMessage(moment, NodeId{}, held, out);
-};
+concept HandlesMessage =
+    requires(Handler role, node::Moment moment, Held held, Replication::Out out) {
+        role.onMessage(moment, NodeId{}, held, out);
+    };
 
 /// Calls the first of the roles that has a handler for the message.
 template <class First, class... Others, class Held>

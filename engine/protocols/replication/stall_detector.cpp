@@ -71,10 +71,12 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
         // link. This is safe only if the other backups have every write that is acknowledged now,
         // or will be acknowledged before the lease ends.
         dropsSilent = silent.size() < parameters().k
-            && std::ranges::any_of(m_followers, [&](const auto& each) {
-                          return isMember(each.first) && !silent.contains(each.first)
-                              && each.second.match >= m_commit;
-                      });
+            && std::ranges::any_of(
+                          m_followers,
+                          [&](const auto& each) {
+                              return isMember(each.first) && !silent.contains(each.first)
+                                  && each.second.match >= m_commit;
+                          });
     }
     if (dropsSilent) {
         std::erase_if(requested.members, [&](NodeId node) { return silent.contains(node); });

@@ -28,10 +28,7 @@ void apply(Durable& disk, const ServiceStateRef&, const SagaBegins& write)
 }
 
 template <class T>
-    requires requires(Run run, const T& write)
-    {
-        applyLogEntry(run, write);
-    }
+    requires requires(Run run, const T& write) { applyLogEntry(run, write); }
 void apply(Durable& disk, const ServiceStateRef&, const T& write)
 {
     toRun(disk.runs, write);

@@ -33,7 +33,11 @@ public:
         return finding;
     }
 
-    void afterGap() requires ChecksOneService<Check> { m_ledger.afterGap(); }
+    void afterGap()
+        requires ChecksOneService<Check>
+    {
+        m_ledger.afterGap();
+    }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
 
 private:

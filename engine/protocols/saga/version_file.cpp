@@ -143,9 +143,12 @@ bool LocalTransactionExecutor::mustFollow(const std::string& key, const Mark& ma
     }
     const auto* entry = findEntry(*m_entries, mark.saga, mark.step);
     return entry == nullptr || !hasOwnOrigin(mark) || mark.saga < m_step.saga
-        || std::ranges::any_of(entry->touches, [&](const Touch& touch) {
-               return touch.key == key && touch.changed && hasRead(m_step.saga, key, touch.version);
-           });
+        || std::ranges::any_of(
+               entry->touches,
+               [&](const Touch& touch) {
+                   return touch.key == key && touch.changed
+                       && hasRead(m_step.saga, key, touch.version);
+               });
 }
 
 /// Inserts an entry into the version file, and returns its index.

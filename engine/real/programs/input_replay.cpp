@@ -188,9 +188,11 @@ bool InputReplay::awaitsNotes()
     }
     const auto& cluster = m_host->programRun().cluster();
     return m_differences == 0 && elapsed() < *m_notesUntil
-        && std::ranges::any_of(cluster.nodes(), [&](NodeId node) {
-               return cluster.lifeOf(node) == trace::Life::Up && outputOf(node).newNotes < 0;
-           });
+        && std::ranges::any_of(
+               cluster.nodes(),
+               [&](NodeId node) {
+                   return cluster.lifeOf(node) == trace::Life::Up && outputOf(node).newNotes < 0;
+               });
 }
 
 /// Records the differences, and submits the output that the original run did not have.

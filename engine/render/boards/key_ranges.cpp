@@ -73,15 +73,16 @@ private:
                             Typeface::UiBold,
                             Align::Centre},
                            m_width - 4, subject);
-        m_context.drawText({{x, m_context.body.y + 26},
-                            m_context.staging.shows("shards") ? m_context.vocabulary.translate(
-                                fmt::format("shard {}", part.number))
-                                                              : "",
-                            ColorRole::Muted,
-                            10.5,
-                            Typeface::Ui,
-                            Align::Centre},
-                           m_width - 4, subject);
+        m_context.drawText(
+            {{x, m_context.body.y + 26},
+             m_context.staging.shows("shards")
+                 ? m_context.vocabulary.translate(fmt::format("shard {}", part.number))
+                 : "",
+             ColorRole::Muted,
+             10.5,
+             Typeface::Ui,
+             Align::Centre},
+            m_width - 4, subject);
     }
 
     /// Returns a label for the state of a node's copy. The owner's copy gets no label unless the

@@ -204,9 +204,10 @@ private:
         addColumn(title, 30, meaning, chooser, [&](const QueueLane& lane) {
             double sum = 0;
             for (const auto& field : m_context.card.fields) {
-                sum += field.meaning == meaning ? numberOrZero(
-                           valueForNode(chooser->state, field.path, lane.node->id, lane.rowIndex))
-                                                : 0;
+                sum += field.meaning == meaning
+                    ? numberOrZero(
+                          valueForNode(chooser->state, field.path, lane.node->id, lane.rowIndex))
+                    : 0;
             }
             return fmt::format("{:.0f}", std::round(sum * factor) + 0.0);
         });

@@ -133,8 +133,9 @@ std::string withNodeNames(std::string_view text, const Renames& names, bool back
         };
         const auto name = at > 0 && isLetter(at - 1)
             ? names.end()
-            : std::ranges::find_if(
-                names, [&](const auto& each) { return isHere(each.second) || isHere(each.first); });
+            : std::ranges::find_if(names, [&](const auto& each) {
+                  return isHere(each.second) || isHere(each.first);
+              });
         if (name == names.end()) {
             result += text[at++];
         } else {

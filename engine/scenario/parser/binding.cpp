@@ -42,10 +42,7 @@ sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... 
 {
     if constexpr (Index < std::variant_size_v<sim::Action>) {
         using Each = std::variant_alternative_t<Index, sim::Action>;
-        constexpr bool hasNode = requires(Each each)
-        {
-            each.node;
-        };
+        constexpr bool hasNode = requires(Each each) { each.node; };
         if constexpr (sim::plainVerb<Each> != Verb::Other && hasNode == (sizeof...(Members) == 1)) {
             if (verb == sim::plainVerb<Each>) {
                 return Each{members...};

@@ -42,9 +42,10 @@ std::string gaugeTime(double nanoseconds)
     const double kept = std::abs(nanoseconds) < millisecond
         ? nanoseconds
         : std::round(nanoseconds / millisecond) * millisecond;
-    return std::abs(kept) < 1 ? "0 ms"
-                              : lightcone::toText(Duration(
-                                  static_cast<std::int64_t>(std::clamp(kept, -longest, longest))));
+    return std::abs(kept) < 1
+        ? "0 ms"
+        : lightcone::toText(
+              Duration(static_cast<std::int64_t>(std::clamp(kept, -longest, longest))));
 }
 
 const describe::FieldShape* roleFieldOf(const trace::RunInfo& about)
@@ -226,8 +227,8 @@ Datum BoundGauge::fromEvents(const GaugeContext& moment, NodeId node) const
         return analysis::query::numberDatum(count, Datum::Unit::Number);
     }
     return newest ? analysis::query::numberDatum(
-               static_cast<double>((moment.cluster.now() - trace[newest].at).count()),
-               Datum::Unit::Time)
+                        static_cast<double>((moment.cluster.now() - trace[newest].at).count()),
+                        Datum::Unit::Time)
                   : Datum{};
 }
 

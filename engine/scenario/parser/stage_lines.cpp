@@ -15,7 +15,7 @@ constexpr std::size_t maxStageLines = 1000;
 struct DrawPart
 {
     std::string_view word;
-    std::optional<SourceText> DrawLine::*member;
+    std::optional<SourceText> DrawLine::* member;
 };
 
 constexpr std::array drawParts{

@@ -129,9 +129,10 @@ private:
         const auto [names, name] = kind == "role"
             ? std::pair(&staging.roleNames, knownName(line.name, roleNamesOf(m_about), "a role"))
             : kind == "message" ? std::pair(&staging.messageNames, messageNamed(line.name))
-            : kind == "field"   ? std::pair(
-                    &staging.fieldNames, knownName(line.name, fieldNames(), "a field of the state"))
-                              : std::pair(&staging.phrases, line.name.text);
+            : kind == "field"
+            ? std::pair(&staging.fieldNames,
+                        knownName(line.name, fieldNames(), "a field of the state"))
+            : std::pair(&staging.phrases, line.name.text);
         if (!line.text) {
             names->erase(name);
             return;

@@ -47,7 +47,7 @@ private:
 
     /// Formats a count for each case, as in "3 with 75 ms and 1 with 100 ms". The result is empty
     /// if all counts are zero.
-    [[nodiscard]] std::string counts(std::size_t CaseOutcome::*member) const
+    [[nodiscard]] std::string counts(std::size_t CaseOutcome::* member) const
     {
         std::vector<std::string> parts;
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
@@ -87,9 +87,9 @@ private:
                 m_experiment.measure.needs == MeasureCard::Needs::Query
                     ? m_translate("Runs in which the query never holds count as the longest: {a}.",
                                   {list})
-                    : m_translate(
-                        "Runs in which too many requests are never served count as the worst: {a}.",
-                        {list}));
+                    : m_translate("Runs in which too many requests are never served count as the "
+                                  "worst: {a}.",
+                                  {list}));
         }
         if (const auto run = m_outcome.firstNotApplied) {
             remarks.push_back(m_translate(
@@ -194,9 +194,9 @@ private:
             remarks.push_back(
                 anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
                     ? m_translate(
-                        "Here, everything that a node has sent survives its crash. With {a} "
-                        "and a low-bandwidth link, its unsent bytes are lost.",
-                        {faults::actions::toText(limits)})
+                          "Here, everything that a node has sent survives its crash. With {a} "
+                          "and a low-bandwidth link, its unsent bytes are lost.",
+                          {faults::actions::toText(limits)})
                     : m_translate("A crash loses only the bytes that wait for bandwidth "
                                   "here. Real connections also hold bytes back after a "
                                   "lost packet, and while their window is full."));

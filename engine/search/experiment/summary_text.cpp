@@ -136,11 +136,12 @@ private:
         }
         auto text = lists.size() > 1
             ? m_translate("Depending on the case, the clients first ask {a}.", {nodes})
-            : isSpread  ? m_translate("The clients are spread over {a}.", {nodes})
-            : canSpread ? m_translate(
+            : isSpread ? m_translate("The clients are spread over {a}.", {nodes})
+            : canSpread
+            ? m_translate(
                   "All clients ask {a} first; spreadClients=true spreads them over the nodes.",
                   {nodes})
-                        : m_translate("All clients ask {a} first.", {nodes});
+            : m_translate("All clients ask {a} first.", {nodes});
         const bool namesNodes =
             std::ranges::any_of(m_experiment.design.lines, [](const RunLine& each) {
                 const auto* request = actAs<faults::actions::Request>(each.line);
@@ -168,10 +169,10 @@ private:
         return seen.size() < 2
             ? text
             : m_translate(
-                "{a} Timeouts do not scale with distance: they keep their values for {b}.",
-                {text,
-                 valueText(sim::settingText(m_experiment.cluster->settings, "geography"),
-                           m_translate)});
+                  "{a} Timeouts do not scale with distance: they keep their values for {b}.",
+                  {text,
+                   valueText(sim::settingText(m_experiment.cluster->settings, "geography"),
+                             m_translate)});
     }
 
     [[nodiscard]] std::string assumptions() const

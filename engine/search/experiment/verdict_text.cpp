@@ -354,9 +354,10 @@ private:
                 text = m_translate(
                     "{a} ({b})",
                     {text,
-                     group.runnerUp ? m_translate(
-                         "{a} against {b}", {figures, figure(m_cases[*group.runnerUp].centre)})
-                                    : figures});
+                     group.runnerUp
+                         ? m_translate("{a} against {b}",
+                                       {figures, figure(m_cases[*group.runnerUp].centre)})
+                         : figures});
             }
             clauses.push_back(text);
         }
@@ -485,9 +486,11 @@ private:
         if (won == lost || std::abs(won - lost) < 0.05 * lost) {
             return isNeutral()
                 ? m_translate(
-                    "For {a}, {b} gives less, but by under 5 %: {c}, against {d} with {e}.", parts)
+                      "For {a}, {b} gives less, but by under 5 %: {c}, against {d} with {e}.",
+                      parts)
                 : m_translate(
-                    "For {a}, {b} is better, but by under 5 %: {c}, against {d} with {e}.", parts);
+                      "For {a}, {b} is better, but by under 5 %: {c}, against {d} with {e}.",
+                      parts);
         }
         return isNeutral()
             ? m_translate("For {a}, {b} gives less: {c}, against {d} with {e}.", parts)

@@ -39,7 +39,7 @@ enum class RepairPolicy : std::uint8_t { All, AllButCrashes, None };
 struct BudgetCard
 {
     std::string_view name;
-    std::uint32_t FaultBudget::*amount;
+    std::uint32_t FaultBudget::* amount;
     std::string_view text;
 };
 

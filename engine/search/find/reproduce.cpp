@@ -266,8 +266,8 @@ Result<FailingScenario> reproduceInSimulation(const trace::TracePtr& trace, Even
         work.cancelled()
             ? cancelledText
             : fmt::format(
-                "no simulation of the run's faults and requests reproduces its failure ({})",
-                violation.what));
+                  "no simulation of the run's faults and requests reproduces its failure ({})",
+                  violation.what));
 }
 
 } // namespace lightcone::search::find

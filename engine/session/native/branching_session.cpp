@@ -28,7 +28,7 @@ BranchingSession::BranchingSession(InitialSessionState opening)
 BranchingSession::~BranchingSession()
 {
     m_quit = true;
-    post([] {});
+    post([] { });
     m_publishedMore.notify_all();
     m_thread.join();
 }

@@ -213,8 +213,7 @@ std::string sessionText(const std::vector<SavedBranch>& branches)
             && baseScenarioOf(branch.scenario) == story;
         const auto where = branch.current ? inTheFile : sameStory ? actsBelow : scenarioBelow;
         auto name = branch.name;
-        std::ranges::replace_if(
-            name, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+        std::ranges::replace_if(name, [](char c) { return c == '\n' || c == '\r'; }, ' ');
         text += fmt::format("{}{} from {} #{} {} {}\n", branchHead, place++, branch.parent,
                             branch.forkedAt.value, where, name);
         if (!branch.current) {

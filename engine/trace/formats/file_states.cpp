@@ -402,7 +402,7 @@ FileStates::Cursor& FileStates::cursorAt(EventId id) const
     if (!m_cursor || m_cursor->segment() != segment || id < m_cursor->reached) {
         m_cursor = std::make_unique<Cursor>(*m_trace, segment);
     }
-    m_cursor->advance(id, [](EventId, std::uint64_t, EventId) {});
+    m_cursor->advance(id, [](EventId, std::uint64_t, EventId) { });
     return *m_cursor;
 }
 
@@ -627,7 +627,7 @@ void FileStates::replayChanges(EventId first, EventId last, StateRecorder& recor
             continue;
         }
         Cursor cursor(*m_trace, segment);
-        cursor.advance(EventId(number), [](EventId, std::uint64_t, EventId) {});
+        cursor.advance(EventId(number), [](EventId, std::uint64_t, EventId) { });
         ChangeForwarder relay(*this, cursor, recorder);
         relay.all(EventId(number));
         const auto end = std::min(last, segment->last);

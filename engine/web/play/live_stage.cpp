@@ -435,9 +435,10 @@ std::optional<Rect> LiveStage::cardOf(NodeId node) const
 std::optional<render::PartitionSides> LiveStage::splitAlong(render::Point from,
                                                             render::Point to) const
 {
-    return pictureState(Picture::Nodes).rect.height > 0 ? render::splitAlong(
-               m_cards, toPicturePoint(Picture::Nodes, from), toPicturePoint(Picture::Nodes, to))
-                                                        : std::nullopt;
+    return pictureState(Picture::Nodes).rect.height > 0
+        ? render::splitAlong(m_cards, toPicturePoint(Picture::Nodes, from),
+                             toPicturePoint(Picture::Nodes, to))
+        : std::nullopt;
 }
 
 } // namespace lightcone::web

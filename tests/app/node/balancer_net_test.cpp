@@ -178,8 +178,7 @@ TEST_F(ServiceUnderLoad, ABalancerIsKilledAndRemembersWhatWasDrained)
 TEST_F(ServiceUnderLoad, AnAgentIsKilledAndClientsFindItAgain)
 {
     cluster->kill(agent);
-    runUntil(
-        io, [] { return false; }, 200ms);
+    runUntil(io, [] { return false; }, 200ms);
     cluster->start(agent);
     goOn(200);
     finish();

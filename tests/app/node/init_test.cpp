@@ -15,9 +15,7 @@ using ::testing::HasSubstr;
 /// A file's permissions.
 unsigned modeOf(const std::string& path)
 {
-    struct stat found
-    {
-    };
+    struct stat found{};
     return ::stat(path.c_str(), &found) == 0 ? found.st_mode & 0777U : 0;
 }
 

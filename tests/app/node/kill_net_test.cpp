@@ -97,9 +97,7 @@ protected:
             << cluster->shownText();
         mixed->stop();
         once->stop();
-        ASSERT_TRUE(runUntil(
-            io, [&] { return over == 2; }, 30s))
-            << cluster->shownText();
+        ASSERT_TRUE(runUntil(io, [&] { return over == 2; }, 30s)) << cluster->shownText();
         for (const auto& [key, value] : acknowledged) {
             ASSERT_EQ(valueOf(key), value) << key << " was acknowledged\n" << cluster->shownText();
         }
@@ -133,8 +131,7 @@ protected:
         client->submit(
             client->addClient(), read.body,
             [answered](const real::cluster::OperationResult& given) { *answered = given; }, node);
-        runUntil(
-            io, [&] { return answered->has_value(); }, 200ms);
+        runUntil(io, [&] { return answered->has_value(); }, 200ms);
         read.ended = real::cluster::steadyNow();
         read.answered = answered->value_or(real::cluster::OperationResult{});
         history.recordCompletion(read);
@@ -304,7 +301,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         ASSERT_TRUE(parsed) << parsed.error().text();
         // It does not matter whether it is answered: the decision may be made, or not, or later.
         client->submit(client->addClient(), *protocol.payload(node::PayloadRole::Request, *parsed),
-                       [](const real::cluster::OperationResult&) {});
+                       [](const real::cluster::OperationResult&) { });
         goOn(1 + dice.below(20));
         std::set<std::uint32_t> victims;
         const std::size_t count = dice.chance(0.7) ? 1 : 2;

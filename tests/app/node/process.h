@@ -67,15 +67,9 @@ public:
         }
     }
 
-    [[nodiscard]] pid_t id() const
-    {
-        return m_id;
-    }
+    [[nodiscard]] pid_t id() const { return m_id; }
 
-    void send(int signal) const
-    {
-        ::kill(m_id, signal);
-    }
+    void send(int signal) const { ::kill(m_id, signal); }
 
     /// Returns the status from waitpid(), or nullopt if the process is still running.
     std::optional<int> poll()
@@ -97,10 +91,7 @@ public:
         return m_status;
     }
 
-    [[nodiscard]] std::string output() const
-    {
-        return contentsOf(m_output);
-    }
+    [[nodiscard]] std::string output() const { return contentsOf(m_output); }
 
 private:
     std::filesystem::path m_output;

@@ -106,7 +106,7 @@ TEST(Shape, FingerprintCoversEverything)
         return fingerprint(shape);
     };
     const auto same = fingerprint(*shapeOf<Vote>());
-    EXPECT_EQ(print([](Shape&) {}), same);
+    EXPECT_EQ(print([](Shape&) { }), same);
     EXPECT_NE(print([](Shape& s) { s.name = "Veto"; }), same);
     EXPECT_NE(print([](Shape& s) { s.tone = Tone::Bad; }), same);
     EXPECT_NE(print([](Shape& s) { s.fields[0].name = "epoch"; }), same);

@@ -108,7 +108,7 @@ TEST_F(FaultForms, EachErrorNamesItsField)
 {
     using enum FaultField;
     const auto model = modelOf("cpu n1 slow=10");
-    const auto fieldWith = [&](std::string FaultForm::*member, const std::string& text) {
+    const auto fieldWith = [&](std::string FaultForm::* member, const std::string& text) {
         auto form = model.withRepeats(model.originalForm(), true);
         form.*member = text;
         return std::get<FaultFieldError>(model.read(form, Instant(10s))).field;

@@ -19,11 +19,11 @@ struct ReplayedScenario
 {
     explicit ReplayedScenario(const std::string& lines)
         : run(RunPrefix::from(
-            recordScenario(
-                preparePlan(scenario::parser::parseScenario("cluster raft nodes=5 seed=1\n" + lines)
-                                .value())
-                    .value())
-                .value()))
+              recordScenario(preparePlan(scenario::parser::parseScenario(
+                                             "cluster raft nodes=5 seed=1\n" + lines)
+                                             .value())
+                                 .value())
+                  .value()))
         , view(ResumableRun::fromRun(run, {}).value().view)
         , events(actEventsIn(run.trace(), {}, run.last()))
     {

@@ -324,7 +324,7 @@ TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
     describe::encode(describe::parse(cluster.protocol->card().request, "get x").value(), request);
     for (const auto& [id, daemon] : cluster.daemons) {
         ASSERT_TRUE(daemon->host().submitOrQueue({clientId(id.value), 1}, request,
-                                                 [](node::Answer, const Bytes&) {}));
+                                                 [](node::Answer, const Bytes&) { }));
     }
     const auto textAt = [&](EventId id) { return trace::textOf((*run.trace())[id]); };
     ASSERT_TRUE(

@@ -84,7 +84,7 @@ Result<ExportOutput> makeWith(const web::Module& module, WebExportKind what,
         if (warning.isEmpty()) {
             warning = failure.line == 0
                 ? ExportOfferFactory::tr(
-                    "Exported as a replay, because a browser cannot run this protocol.")
+                      "Exported as a replay, because a browser cannot run this protocol.")
                 : ExportOfferFactory::tr("Exported, but a line of the lesson failed: %1")
                       .arg(common::run::errorMessage(failure));
         }

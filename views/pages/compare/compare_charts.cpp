@@ -32,9 +32,9 @@ CompareCharts::CompareCharts(const common::theme::Theme& theme,
                              std::shared_ptr<const ComparedRuns> compared,
                              const std::array<common::run::RunView*, 2>& runs, QWidget* parent)
     : CompareCard(
-        theme, tr("Both runs"),
-        tr("solid (left): %1 · dashed (right): %2").arg(compared->names[0], compared->names[1]),
-        parent)
+          theme, tr("Both runs"),
+          tr("solid (left): %1 · dashed (right): %2").arg(compared->names[0], compared->names[1]),
+          parent)
     , m_compared(std::move(compared))
     , m_runs(runs)
     , m_model(new DifferencesModel(theme, this))

@@ -153,7 +153,7 @@ void ComparePage::advancePlayback(Duration wall)
              ? std::max(m_lessonPacing->instantAt(m_lessonPacing->elapsedAt(m_moment) + wall),
                         m_moment + Duration(1))
              : common::run::PlaybackController::replayedInstant(
-                 m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
+                   m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
     if (m_moment >= goal) {
         pause();
     }

@@ -128,9 +128,10 @@ void DesignForm::addRow(std::size_t which)
     fitToColumn(box, which == 0 ? tr("First setting") : tr("Second setting"));
     box.addItem(tr("nothing"));
     const auto labelOf = [this](const search::experiment::Variable& each) {
-        const auto label = each.card.words.empty() ? common::run::settingLabelOf(
-                               q(each.card.name), q(each.text), q(m_context.language(each.text)))
-                                                   : q(m_context.language(each.card.words));
+        const auto label = each.card.words.empty()
+            ? common::run::settingLabelOf(q(each.card.name), q(each.text),
+                                          q(m_context.language(each.text)))
+            : q(m_context.language(each.card.words));
         return label.left(1).toUpper() + label.mid(1);
     };
     // The settings that the protocol card recommends come first.

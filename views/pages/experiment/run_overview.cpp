@@ -53,8 +53,8 @@ bool RunOverview::simulate(const std::string& text)
     MemoryWatch memory;
     const auto made = plan
         ? session::recordScenario(
-            *plan,
-            {.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); }})
+              *plan,
+              {.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); }})
         : plan.error();
     if (memory.isExhausted()) {
         QMetaObject::invokeMethod(this, [this, text] {

@@ -60,7 +60,7 @@ void ValueTreeView::layOut()
         [](const std::string& text) { return translatedText(text).toStdString(); }};
     m_drawing = m_tree.steps.empty() ? render::Drawing{look.width, look.height, {}}
                                      : modules::loaded<real::programs::Module>().drawValueTree(
-                                         m_tree, look, common::theme::FontMeasure(m_theme));
+                                           m_tree, look, common::theme::FontMeasure(m_theme));
     resize(static_cast<int>(m_drawing.width), static_cast<int>(m_drawing.height));
     update();
 }
@@ -310,7 +310,7 @@ void FollowValuePanel::listSteps()
             step.isFailurePoint && step.status == real::programs::ValueStep::Status::Bad;
         const bool behind =
             step.delivery == real::programs::ValueStep::Delivery::Never && !step.isFailurePoint;
-        item->setForeground(m_theme.colorOf(bad          ? render::ColorRole::Bad
+        item->setForeground(m_theme.colorOf(bad ? render::ColorRole::Bad
                                                 : behind ? render::ColorRole::Muted
                                                          : render::ColorRole::Text));
     }

@@ -129,7 +129,7 @@ void SeedSearchDialog::startSearch()
         if (plan && m_failed) {
             const auto shrunk = module.shrinkFailure(*plan->settings, *m_failed, wishes, progress);
             result = shrunk ? Result<real::programs::SeedSearchResult>(
-                         real::programs::SeedSearchResult{0, 0, 0, *shrunk})
+                                  real::programs::SeedSearchResult{0, 0, 0, *shrunk})
                             : shrunk.error();
         } else if (plan) {
             result = module.searchSeeds(*plan->settings, wishes, progress);

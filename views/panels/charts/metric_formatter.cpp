@@ -19,7 +19,7 @@ QString MetricFormatter::name(const analysis::metrics::Measurement& measurement,
         ? QString::fromStdString(measurement.qualifier)
         : measurement.measure == Measure::Failed
         ? common::run::ProtocolTranslations::text(
-            protocol, analysis::requests::failureLabel(measurement.qualifier))
+              protocol, analysis::requests::failureLabel(measurement.qualifier))
         : common::run::ProtocolTranslations::fieldLabel(protocol, measurement.qualifier);
     return QString::fromStdString(analysis::metrics::labelOf(
         common::run::ProtocolTranslations::text(protocol, std::string(label)).toStdString(),
@@ -36,7 +36,7 @@ QString MetricFormatter::value(Unit unit, const std::optional<double>& value)
         return ChartFormatter::value(ValueUnit::Time, *value);
     case Unit::Bytes:
         return *value < 1e4 ? tr("%1 B").arg(ChartFormatter::value(ValueUnit::Count, *value))
-            : *value < 1e7  ? tr("%1 kB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e3))
+            : *value < 1e7 ? tr("%1 kB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e3))
                            : tr("%1 MB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e6));
     case Unit::PerSecond:
         return ChartFormatter::value(ValueUnit::PerSecond, *value);

@@ -43,7 +43,8 @@ void NodeShareBars::setMeasurements(const MeasurementsPtr& left, const Measureme
     update();
 }
 
-void NodeShareBars::readShares(const MeasurementsPtr& survey, std::optional<double> ShareRow::*side)
+void NodeShareBars::readShares(const MeasurementsPtr& survey,
+                               std::optional<double> ShareRow::* side)
 {
     const ChartTopic topic{ChartTopic::Kind::Share, analysis::metrics::Chart::Latency, {}};
     const auto* figure = survey ? survey->chartFor(topic) : nullptr;

@@ -34,7 +34,7 @@ private:
         std::optional<double> left; ///< from 0 to 1
         std::optional<double> right;
     };
-    void readShares(const MeasurementsPtr& survey, std::optional<double> ShareRow::*side);
+    void readShares(const MeasurementsPtr& survey, std::optional<double> ShareRow::* side);
     [[nodiscard]] QString textOf(const ShareRow& row) const;
 
     const common::theme::Theme& m_theme;

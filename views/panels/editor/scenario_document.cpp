@@ -81,7 +81,7 @@ void ScenarioDocument::cancel()
     m_pause.stop();
     ++m_generation;
     if (m_worker) {
-        m_worker->submit([] {});
+        m_worker->submit([] { });
     }
 }
 

@@ -331,10 +331,10 @@ void EpisodeList::showTable(const render::Vocabulary& vocabulary)
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         m_rows[i]->setMitigationsOffered(i == row && incident != nullptr && incident->isSimulated
                                          && !snapshot.question);
-        m_rows[i]->setCostTable(
-            isMeasured && i == row ? std::optional(explain::incidents::textOf(
-                *incident, m_costs->table(), m_run.trace()->about(), vocabulary))
-                                   : std::nullopt);
+        m_rows[i]->setCostTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
+                                                             *incident, m_costs->table(),
+                                                             m_run.trace()->about(), vocabulary))
+                                                       : std::nullopt);
     }
 }
 

@@ -127,8 +127,8 @@ QVariant PendingEventModel::data(const QModelIndex& index, int role) const
                 return tr("%1 timer")
                     .arg(EventFormatter::protocolText(m_run.trace()->about(), next.name));
             }
-            return payload ? QString::fromStdString(
-                       describe::brief(payload->describe(), m_run.trace()->about().names()))
+            return payload ? QString::fromStdString(describe::brief(payload->describe(),
+                                                                    m_run.trace()->about().names()))
                            : QString();
         case From:
             return name(next.from);

@@ -62,8 +62,7 @@ OperationModel::OperationModel(const common::theme::Theme& theme, QObject* paren
     , m_theme(theme)
     , m_worker([this](const TableJob& order) {
         const auto table = std::make_shared<const ResultTable>(buildTable(order));
-        QMetaObject::invokeMethod(
-            this, [this, table] { setTable(table); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, [this, table] { setTable(table); }, Qt::QueuedConnection);
         return false;
     })
 {
@@ -148,7 +147,7 @@ QString OperationModel::outcomeOf(const RequestRow& row) const
     return row.request.isOpen()
         ? tr("pending")
         : QStringList{tr("succeeded"), tr("refused"), tr("redirected"), tr("timed out")}.value(
-            static_cast<int>(row.request.answer));
+              static_cast<int>(row.request.answer));
 }
 
 QString OperationModel::causeOf(const RequestRow& row) const

@@ -155,7 +155,7 @@ QComboBox* FaultFields::addChoice(const char* name, std::function<void(const QCo
     return box;
 }
 
-QLineEdit* FaultFields::addText(const char* name, std::string FaultForm::*member)
+QLineEdit* FaultFields::addText(const char* name, std::string FaultForm::* member)
 {
     auto* edit = new QLineEdit(q(m_form.*member), this);
     addRow(*edit, name);

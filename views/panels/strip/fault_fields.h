@@ -45,7 +45,7 @@ private:
 
     void addRow(QWidget& field, const char* name);
     QComboBox* addChoice(const char* name, std::function<void(const QComboBox&)> store);
-    QLineEdit* addText(const char* name, std::string session::FaultForm::*member);
+    QLineEdit* addText(const char* name, std::string session::FaultForm::* member);
     /// An empty label hides the row.
     void labelRow(QWidget& field, const QString& label);
     void showForm();

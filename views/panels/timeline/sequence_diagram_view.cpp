@@ -58,7 +58,7 @@ void SequenceDiagramView::layOut()
     *m_drawing = m_diagram->lanes.empty()
         ? render::Drawing{}
         : render::drawSequenceDiagram(
-            *m_diagram, {room.width(), room.height(), m_run.cursor().event()}, m_measure);
+              *m_diagram, {room.width(), room.height(), m_run.cursor().event()}, m_measure);
     horizontalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->width - room.width())));
     horizontalScrollBar()->setPageStep(width());
     verticalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->height - room.height())));
@@ -162,8 +162,8 @@ bool SequenceDiagramView::viewportEvent(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto id = subjectAt(help->pos()).event;
     QToolTip::showText(help->globalPos(),
-                       m_run.hasEvent(id) ? plainTooltip(
-                           common::run::EventFormatter::sentence(*m_run.trace(), id, true))
+                       m_run.hasEvent(id) ? plainTooltip(common::run::EventFormatter::sentence(
+                                                *m_run.trace(), id, true))
                                           : QString(),
                        this);
     return true;

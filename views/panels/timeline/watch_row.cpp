@@ -84,8 +84,7 @@ bool WatchRow::evaluateChunk(ChunkJob& part)
     const auto done = extendMatchIntervals(m_query, {part.trace, part.states.get(), part.last},
                                            part.after, part.periods);
     part.problem = done ? std::string() : done.error().message;
-    QMetaObject::invokeMethod(
-        this, [this, part] { receiveChunk(part); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, [this, part] { receiveChunk(part); }, Qt::QueuedConnection);
     return false;
 }
 

@@ -22,8 +22,8 @@ FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& acti
     , m_shared(shared)
     , m_requests(requests)
     , m_canvas(canvas)
-    , m_withClients(actions.add("copyClients", tr("Include clients in the picture"), {}, [] {}))
-    , m_withNotes(actions.add("copyNotes", tr("Include notes in the picture"), {}, [] {}))
+    , m_withClients(actions.add("copyClients", tr("Include clients in the picture"), {}, [] { }))
+    , m_withNotes(actions.add("copyNotes", tr("Include notes in the picture"), {}, [] { }))
 {
     for (auto* action : {m_withClients, m_withNotes}) {
         action->setCheckable(true);

@@ -60,7 +60,7 @@ void UiScaler::setFactor(double factor)
     const auto given = qEnvironmentVariable("QT_SCALE_FACTOR").toDouble();
     // Suppress Qt's warning about changing the factor while windows exist.
     const auto handler =
-        qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
+        qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) { });
     setGlobalFactor(factor * (given > 0 ? given : 1));
     qInstallMessageHandler(handler);
 }

@@ -304,10 +304,11 @@ void RunControls::refresh()
                 : whyNot);
     }
     m_sendSample->setEnabled(whyNot.isEmpty());
-    m_sendSample->setToolTip(whyNot.isEmpty() ? plainTooltip(
-                                 tr("Sends “%1” from a free client. The arrow has other requests")
-                                     .arg(m_samples.stringList().value(0)))
-                                              : whyNot);
+    m_sendSample->setToolTip(
+        whyNot.isEmpty()
+            ? plainTooltip(tr("Sends “%1” from a free client. The arrow has other requests")
+                               .arg(m_samples.stringList().value(0)))
+            : whyNot);
     refreshPlay();
 }
 
@@ -318,9 +319,10 @@ void RunControls::refreshPlay()
     const auto why = m_shared.playback.whyCannotPlay();
     play->setText(playing ? tr("Pause") : tr("Play"));
     play->setEnabled(playing || why.isEmpty());
-    play->setToolTip(why.isEmpty() ? QStringLiteral("%1 (%2)").arg(
-                         play->text(), play->shortcut().toString(QKeySequence::NativeText))
-                                   : why);
+    play->setToolTip(why.isEmpty()
+                         ? QStringLiteral("%1 (%2)").arg(
+                               play->text(), play->shortcut().toString(QKeySequence::NativeText))
+                         : why);
     // Qt leaves too little room between icon and text.
     if (const auto text = u' ' + play->text(); m_play->text() != text || m_play->icon().isNull()) {
         m_play->setText(text);

@@ -54,7 +54,7 @@ QString RunHeading::title() const
     const auto origin = m_run.showsRealNodes()                       ? live
         : sees.readsLines                                            ? tr("from logs")
         : m_run.abilities().grow && !m_run.abilities().writeScenario ? tr("simulated")
-        : m_run.isRecorded() && !hasSeed                             ? tr("trace")
+        : m_run.isRecorded() && !hasSeed ? tr("trace")
                                          : tr("seed %1").arg(about.seed);
     return tr("%1 · %n nodes · %2", nullptr, static_cast<int>(about.members.size()))
         .arg(EventFormatter::protocolText(about, about.card.title), origin);

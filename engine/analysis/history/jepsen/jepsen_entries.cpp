@@ -89,8 +89,8 @@ Result<void> readEntries(describe::TextSource source,
         return entry.map.kind == edn::Kind::Map
             ? take(entry)
             : entry.errorHere(
-                "expected an operation's map {:process …, :type …, :f …, :value …}, found "
-                + edn::toText(entry.map).substr(0, 40));
+                  "expected an operation's map {:process …, :type …, :f …, :value …}, found "
+                  + edn::toText(entry.map).substr(0, 40));
     };
     const auto first = firstEntryOf(*peeked).value_or(JepsenEntry()).map;
     if (first.find("process") != nullptr || first.find("type") != nullptr

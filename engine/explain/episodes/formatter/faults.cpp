@@ -37,15 +37,16 @@ EpisodeText EpisodeFormatter::formatFault() const
                 describe::Tone::Bad};
     }
     auto description = is(EpisodeType::Partition) || is(EpisodeType::Cut) ? formatCut()
-        : findDegradation(m_episode.type) != nullptr                      ? formatCondition()
+        : findDegradation(m_episode.type) != nullptr ? formatCondition()
                                                      : EpisodeText{lifecycleTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(EpisodeType::Silence) || is(EpisodeType::Crash) || is(EpisodeType::Pause))) {
         description.lines.push_back(
-            is(EpisodeType::Silence) ? asSentence(
-                render::noteWithNodeName(m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{},
-                                         m_episode.text, formatPattern("{text}")))
-                                     : formatPattern("From its log: {text}"));
+            is(EpisodeType::Silence)
+                ? asSentence(render::noteWithNodeName(
+                      m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{}, m_episode.text,
+                      formatPattern("{text}")))
+                : formatPattern("From its log: {text}"));
     }
     if (!valueOf("within").empty()) {
         description.lines.push_back(formatPattern("The actual time may be up to {within} later."));

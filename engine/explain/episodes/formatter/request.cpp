@@ -121,7 +121,7 @@ private:
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
             ? capitalised(m_vocabulary.translate(analysis::requests::failureLabel(
-                m_about.card.pictures.failures[m_request.failure].words)))
+                  m_about.card.pictures.failures[m_request.failure].words)))
             : formatPattern(m_explanation.isStale
                                 ? "Read a stale value"
                                 : names.at(static_cast<std::size_t>(m_request.outcome)));
@@ -317,9 +317,10 @@ private:
             return segment.peer ? formatPattern("{node} waited for {peers}",
                                                 {{"node", m_about.nameOf(segment.node)},
                                                  {"peers", m_about.nameOf(segment.peer)}})
-                : asked         ? formatPatternFor(
-                              asked, "the request was at {who}; the trace does not show what it waited for")
-                        : formatPattern("the trace does not show where this time went");
+                : asked
+                ? formatPatternFor(
+                      asked, "the request was at {who}; the trace does not show what it waited for")
+                : formatPattern("the trace does not show where this time went");
         }
     }
 
@@ -341,9 +342,10 @@ private:
         const bool wasLost = segment.kind == Is::Silence && first.kind != RootCause::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
         const auto rest = waiter ? formatPatternFor(waiter, "{who} waited to retry")
-            : wasLost            ? formatPatternFor(
-                             segment.node, "{who} was still waiting for a response to its last attempt")
-                      : m_formatter.causeClause(cause);
+            : wasLost
+            ? formatPatternFor(segment.node,
+                               "{who} was still waiting for a response to its last attempt")
+            : m_formatter.causeClause(cause);
         return rest.empty() ? over
                             : formatPattern("{what}, but {why}", {{"what", over}, {"why", rest}});
     }

@@ -69,10 +69,11 @@ Result<RequestExplanation> explainRequest(const trace::TracePtr& trace, std::str
     }
     const auto slowest = finder.explainRequest({.to = Instant::max()}, now);
     return Error{
-        slowest ? fmt::format(
-            "the run has no request '{}': expected a name such as {} (the slowest request)", name,
-            analysis::requests::nameOf(slowest->request.id, trace->about()))
-                : "the trace contains no requests"};
+        slowest
+            ? fmt::format(
+                  "the run has no request '{}': expected a name such as {} (the slowest request)",
+                  name, analysis::requests::nameOf(slowest->request.id, trace->about()))
+            : "the trace contains no requests"};
 }
 
 } // namespace lightcone::explain::episodes

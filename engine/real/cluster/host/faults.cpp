@@ -155,8 +155,8 @@ Result<std::vector<std::uint32_t>> LinkFaults::apply(const AdjustLink& adjust)
     }
     return !adjust.from && !adjust.to
         ? apply(faults::network::ChangeNetwork{*how})
-        : apply(
-            faults::network::ChangeLink{adjust.from, adjust.to, directionOf(adjust.oneWay), *how});
+        : apply(faults::network::ChangeLink{adjust.from, adjust.to, directionOf(adjust.oneWay),
+                                            *how});
 }
 
 Duration LinkFaults::addedRoundTrip(NodeId peer) const

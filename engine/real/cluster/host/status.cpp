@@ -122,8 +122,7 @@ std::string namesText(const std::vector<std::string>& names)
 
 std::string printable(std::string text)
 {
-    std::ranges::replace_if(
-        text, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, ' ');
+    std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, ' ');
     return text;
 }
 

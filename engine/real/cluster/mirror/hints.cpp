@@ -52,9 +52,8 @@ void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::Even
             && hint.text
                 == faults::actions::lineOf(faults::actions::Verb::Pause,
                                            m_plan->about.nameOf(member.id))) {
-            record(sink, [&] {
-                return trace::Event{act, m_now, member.id, {}, trace::Kind::Pause};
-            });
+            record(sink,
+                   [&] { return trace::Event{act, m_now, member.id, {}, trace::Kind::Pause}; });
         }
         return;
     }

@@ -34,8 +34,7 @@ void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
         session::addIfAcknowledged(loss, wasDone, acknowledged);
     }
     for (const auto& loss : m_rollbacks.losses()) {
-        session::addIfAcknowledged(
-            loss, [](RequestId) { return true; }, acknowledged);
+        session::addIfAcknowledged(loss, [](RequestId) { return true; }, acknowledged);
     }
     trace.losses().assign(std::move(acknowledged));
 }

@@ -192,7 +192,7 @@ MirroredRun::MirroredRun(const scenario::parser::PlanPtr& plan)
 
 MirroredRun::MirroredRun(const ClusterMirror& before)
     : MirroredRun(std::make_shared<const Keyframe>(
-        Keyframe{before.last() ? before.withoutPast() : before, 0}))
+          Keyframe{before.last() ? before.withoutPast() : before, 0}))
 {
     if (before.last()) {
         applyInput(before.partStartInput());

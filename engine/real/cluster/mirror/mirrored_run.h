@@ -48,8 +48,8 @@ struct MirroredView
 
     /// Returns the cluster at the end of the step that produces this event, or nullptr if `stop`
     /// returned true.
-    [[nodiscard]] std::unique_ptr<Keyframe> frameAt(
-        EventId, const std::function<bool()>& stop = [] { return false; }) const;
+    [[nodiscard]] std::unique_ptr<Keyframe>
+    frameAt(EventId, const std::function<bool()>& stop = [] { return false; }) const;
 
     /// Advances the keyframe to a later event. Returns false if `stop` returned true.
     bool advance(Keyframe&, EventId, const std::function<bool()>& stop) const;

@@ -58,9 +58,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
     }
     const bool returns = std::exchange(member.isNewProcess, false) && member.life == Life::Crashed;
     const auto kind = booted.again || returns ? Kind::Restart : Kind::Start;
-    const auto event = record(sink, [&] {
-        return Event{std::exchange(member.act, {}), m_now, member.id, {}, kind};
-    });
+    const auto event = record(
+        sink, [&] { return Event{std::exchange(member.act, {}), m_now, member.id, {}, kind}; });
     member.anchor = event;
     member.life = Life::Up;
     member.disk = sim::CopyOnWrite<node::Disk>(std::move(*disk));

@@ -118,10 +118,7 @@ public:
         return {};
     }
 
-    void bypassCache() override
-    {
-        m_direct = setDirect(true);
-    }
+    void bypassCache() override { m_direct = setDirect(true); }
 
 private:
     /// Turns direct I/O on or off. Returns true on success.

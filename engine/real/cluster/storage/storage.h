@@ -120,7 +120,7 @@ public:
     /// thread.
     void saveDiscarded(const node::DiscardedWrites&);
     std::function<void(std::size_t, const Result<std::string>&)> onDiscarded =
-        [](std::size_t, const Result<std::string>&) {};
+        [](std::size_t, const Result<std::string>&) { };
 
     /// Appends a record which confirms that all earlier records are durable, for recovery after a
     /// crash.

@@ -14,7 +14,7 @@ namespace lightcone::real::logs {
 /// Timestamp::zone, and the member that `time` points to.
 template <class Stamped>
 void reconcileTimeZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
-                        Duration Stamped::*time)
+                        Duration Stamped::* time)
 {
     const auto written = [time](const Stamped* each) {
         return each->*time + QuarterHours(each->zone.value_or(0));

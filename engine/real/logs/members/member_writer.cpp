@@ -330,9 +330,9 @@ EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& lin
     auto first = asked
         ? addVoteRequest(given, line, facts, turn)
         : m_builder.receive(
-            line,
-            {facts.peer,
-             m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
+              line,
+              {facts.peer,
+               m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
     if (sentence.ignored || facts.action == analysis::checkers::raft::Action::Refuse) {
         using enum node::Reason::Kind;
         m_builder.setReason(asked ? turn.request : first,

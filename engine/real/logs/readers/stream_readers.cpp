@@ -138,8 +138,8 @@ private:
         dropPartialLine();
         const auto why = succeeded
             ? fmt::format(
-                "the container's log ended after line {}, and the command is started again",
-                lineCount())
+                  "the container's log ended after line {}, and the command is started again",
+                  lineCount())
             : fmt::format("the command failed with {} {} and is started again{}",
                           ending.signal != 0 ? "signal" : "status",
                           ending.signal != 0 ? ending.signal : ending.status, detail);

@@ -374,12 +374,12 @@ private:
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
             + (span.failed ? ", failed" : "")
             + (span.failed && !span.reason.empty() ? ": " + span.reason : "");
-        return {
-            nodeOf(span), span.location,
-            time < latestStamp ? std::optional(Timestamp{
-                time, span.start ? span.start->resolution : Duration(1), Timestamp::Origin::Epoch})
-                               : std::nullopt,
-            m_text, span.failed ? "error" : ""};
+        return {nodeOf(span), span.location,
+                time < latestStamp ? std::optional(Timestamp{
+                                         time, span.start ? span.start->resolution : Duration(1),
+                                         Timestamp::Origin::Epoch})
+                                   : std::nullopt,
+                m_text, span.failed ? "error" : ""};
     }
 
     ContentId returnOf(const TracedSpan& span)

@@ -547,8 +547,8 @@ private:
                 !isOfRole
                     ? std::string("^$")
                     : fmt::format(
-                        R"(^(?=.*?{}(?:{})).*?(?:(?<![A-Za-z_])(?:c?T|(?i:(?:my|cur(?:rent)?|rf\.current)?_?term))|任期)(?:\W{{0,3}}| is |为)(?<term>\d++){})",
-                        start, withoutNames(phrase.pattern), beginsNoStamp),
+                          R"(^(?=.*?{}(?:{})).*?(?:(?<![A-Za-z_])(?:c?T|(?i:(?:my|cur(?:rent)?|rf\.current)?_?term))|任期)(?:\W{{0,3}}| is |为)(?<term>\d++){})",
+                          start, withoutNames(phrase.pattern), beginsNoStamp),
                 "term");
             for (std::size_t i = 0; i < m_lines.size(); ++i) {
                 if (m_lines[i].role == 'l' && m_lines[i].term.empty()

@@ -89,7 +89,7 @@ const JsonKeyGuesser::Key* JsonKeyGuesser::usualKeyFor(std::string_view meaning)
 /// field is marked as a guess, because the key may describe a message instead of the writer.
 std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meaning,
                                                           std::string_view names,
-                                                          std::size_t Key::*fitting) const
+                                                          std::size_t Key::* fitting) const
 {
     std::multimap<std::pair<bool, std::size_t>, std::string> found;
     for (const auto& [lower, key] : m_keys) {

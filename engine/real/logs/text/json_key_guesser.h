@@ -33,7 +33,7 @@ private:
     void addValue(std::string_view path, std::string_view written);
     [[nodiscard]] const Key* usualKeyFor(std::string_view meaning) const;
     [[nodiscard]] std::vector<MeaningAssignment>
-    raftFields(std::string_view meaning, std::string_view names, std::size_t Key::*fitting) const;
+    raftFields(std::string_view meaning, std::string_view names, std::size_t Key::* fitting) const;
 
     std::map<std::string, Key> m_keys; ///< keyed by the path in lower case
     std::string m_dated; ///< the first path whose value is a date

@@ -341,8 +341,8 @@ private:
         }
         place.step.text = hears
             ? fmt::format(
-                "No message to {} contains the value, although {} has it and sends to this node.",
-                who, name(from))
+                  "No message to {} contains the value, although {} has it and sends to this node.",
+                  who, name(from))
             : fmt::format("No message to {} contains the value. No node that has the value sends "
                           "to this node.",
                           who);

@@ -86,8 +86,8 @@ void WorkloadClients::logClients()
 bool WorkloadClients::canSubmit(NodeId node) const
 {
     return m_newest < trace::maxPlannedClients
-        || std::ranges::any_of(m_clients,
-                               [node](const Client& each) { return each.isFreeFor(node); });
+        || std::ranges::any_of(
+               m_clients, [node](const Client& each) { return each.isFreeFor(node); });
 }
 
 WorkloadClients::Client& WorkloadClients::idleClientFor(NodeId node)

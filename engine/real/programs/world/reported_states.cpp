@@ -8,10 +8,10 @@ namespace lightcone::real::programs {
 
 ReportedStates::ReportedStates()
     : m_log(std::make_shared<trace::StateLog>(
-        [shapes = m_shapes](BytesView text, const describe::ShapePtr& shape) {
-            boost::system::error_code ignored; // recordState() has already validated the text
-            return shapes->value(analysis::checkers::parseExactly(text, ignored), shape);
-        }))
+          [shapes = m_shapes](BytesView text, const describe::ShapePtr& shape) {
+              boost::system::error_code ignored; // recordState() has already validated the text
+              return shapes->value(analysis::checkers::parseExactly(text, ignored), shape);
+          }))
 {
 }
 

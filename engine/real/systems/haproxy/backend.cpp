@@ -140,9 +140,8 @@ private:
     {
         const auto* forward = std::get_if<Forward>(&asked);
         if (forward == nullptr) {
-            m_host.scheduleStep({}, [this, peer] {
-                send(peer, {{}, m_state.failing < 1 ? 200U : 503U});
-            });
+            m_host.scheduleStep(
+                {}, [this, peer] { send(peer, {{}, m_state.failing < 1 ? 200U : 503U}); });
             return;
         }
         m_failures += m_state.failing;
@@ -150,9 +149,8 @@ private:
         m_failures -= fails ? 1 : 0;
         const Task task{++m_numbered, peer, *forward, m_host.loop().now()};
         if (fails || isFull()) {
-            m_host.scheduleStep({}, [this, task, fails] {
-                respond(task, {{}, fails ? 500U : 503U});
-            });
+            m_host.scheduleStep({},
+                                [this, task, fails] { respond(task, {{}, fails ? 500U : 503U}); });
             return;
         }
         m_tasks.push_back(task);

@@ -46,8 +46,7 @@ public:
     {
         constexpr std::size_t longest = 200;
         std::string text(field(column).substr(0, longest));
-        std::ranges::replace_if(
-            text, [](char c) { return c < ' ' || c > '~'; }, '?');
+        std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
         return text;
     }
 

@@ -72,8 +72,7 @@ Message requestIn(std::string_view head)
     }
     const auto target = takeWord(line);
     std::string key(target.substr(target.starts_with('/') ? 1 : 0, longestKey));
-    std::ranges::replace_if(
-        key, [](char c) { return c <= ' ' || c > '~'; }, '?');
+    std::ranges::replace_if(key, [](char c) { return c <= ' ' || c > '~'; }, '?');
     return Forward{requestIdIn(headerIn(head, "x-request")), std::move(key), method == "POST"};
 }
 

@@ -256,8 +256,8 @@ private:
         m_sum = money == expected
             ? Verdict::holds(m_finished, "no transfer was committed")
             : Verdict::violated(
-                fmt::format("the accounts have {} in all, and began with {}", money, expected),
-                event);
+                  fmt::format("the accounts have {} in all, and began with {}", money, expected),
+                  event);
     }
 
     const ClusterLayout& m_layout;

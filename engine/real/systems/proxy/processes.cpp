@@ -58,9 +58,7 @@ void removeAbandonedFolders(const std::filesystem::path& parent)
             continue;
         }
         const auto lock = lockClusterFolder(each->path());
-        struct stat status
-        {
-        };
+        struct stat status{};
         if (lock.isOpen() && ::fstat(lock.number(), &status) == 0 && status.st_uid == ::geteuid()
             && std::time(nullptr) - status.st_mtime > youngest) {
             std::error_code ignored;

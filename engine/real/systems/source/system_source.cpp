@@ -36,7 +36,7 @@ SystemSource::~SystemSource()
 void SystemSource::close()
 {
     m_closing = true;
-    m_run.loop().post([] {});
+    m_run.loop().post([] { });
     if (m_thread.joinable()) {
         m_thread.join();
     }

@@ -79,7 +79,7 @@ private:
             return {};
         }
         const auto scheme = text.substr(0, end);
-        const auto isOf = [&](std::string ClientConventions::*kind) {
+        const auto isOf = [&](std::string ClientConventions::* kind) {
             return !scheme.empty()
                 && (scheme == m_conventions.*kind
                     || std::ranges::contains(m_traits.forks, scheme, kind));
@@ -213,7 +213,7 @@ WatchableSystem watchableOf(const System& system, const Environment& environment
     };
     auto clients = system.traits().forks;
     clients.insert(clients.begin(), conventions);
-    const auto read = [&](std::string ClientConventions::*variable) {
+    const auto read = [&](std::string ClientConventions::* variable) {
         for (const auto& client : clients) {
             if (auto value = readNamed(client.*variable); !value.empty()) {
                 return value;

@@ -30,7 +30,7 @@ struct WatchLoop final : session::EventLoop
     void sleep(Duration maximum) override { loop.runOnce(maximum); }
     void wake() override
     {
-        loop.post([] {});
+        loop.post([] { });
     }
 };
 

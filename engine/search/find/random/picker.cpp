@@ -46,7 +46,7 @@ struct ActWeight
 {
     Kind kind;
     std::uint32_t weight;
-    std::uint32_t FaultBudget::*amount; ///< the budget that the act uses; nullptr if none
+    std::uint32_t FaultBudget::* amount; ///< the budget that the act uses; nullptr if none
 };
 
 constexpr std::array weights{

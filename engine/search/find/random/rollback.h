@@ -29,7 +29,7 @@ private:
     struct PlannedAct
     {
         sim::Action action; ///< a Request has no body yet
-        std::uint32_t FaultBudget::*cost = nullptr;
+        std::uint32_t FaultBudget::* cost = nullptr;
         std::int64_t pause = 0; ///< the pause after the act, as a share of all pauses
     };
 

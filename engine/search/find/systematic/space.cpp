@@ -56,7 +56,7 @@ std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::Simulat
     return act;
 }
 
-void offer(StateSpace& space, const sim::Action& action, std::uint32_t FaultBudget::*cost)
+void offer(StateSpace& space, const sim::Action& action, std::uint32_t FaultBudget::* cost)
 {
     if (cost == nullptr || space.context.budget.*cost > 0) {
         space.offered.push_back(spaceActOf(action, space.start.world).value());

@@ -17,7 +17,7 @@ struct SpaceAct
     std::optional<sim::Slot> slot{}; ///< nullopt if the act changes links
     std::vector<SlotMask> cuts{}; ///< for each sender, the receivers that the act cuts off
     std::vector<SlotMask> heals{};
-    std::uint32_t FaultBudget::*cost = nullptr;
+    std::uint32_t FaultBudget::* cost = nullptr;
     Instant at{}; ///< set only for the scenario's own acts
 };
 

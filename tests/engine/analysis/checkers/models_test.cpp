@@ -317,7 +317,7 @@ TEST(MutexModel, AgreesWithTryingEveryOrder)
             return dice.chance(0.5) ? operationOf(Action::Acquire, "acquire")
                                     : operationOf(Action::Release, "release");
         },
-        [](Dice&, Operation&) {});
+        [](Dice&, Operation&) { });
 }
 
 TEST(MultiRegisterModel, AgreesWithTryingEveryOrder)

@@ -21,7 +21,7 @@ std::string errorOf(Change change)
 
 TEST(LoadBalancerParameters, TheDefaultsAreFine)
 {
-    EXPECT_EQ(errorOf([](auto&) {}), "fine");
+    EXPECT_EQ(errorOf([](auto&) { }), "fine");
 }
 
 TEST(LoadBalancerParameters, EachErrorSaysWhatWasExpected)

@@ -127,7 +127,7 @@ std::string errorOf(const std::function<void(Parameters&)>& change)
 TEST(PartitioningParameters, ValuesOutOfRangeGiveOneSentence)
 {
     using namespace std::chrono_literals;
-    EXPECT_EQ(errorOf([](auto&) {}), "");
+    EXPECT_EQ(errorOf([](auto&) { }), "");
     EXPECT_EQ(errorOf([](auto& p) { p.nodes = 0; }),
               "nodes: expected a number from 1 to 40, found 0");
     EXPECT_EQ(errorOf([](auto& p) { p.routers = 0; }),

@@ -18,7 +18,7 @@ std::string errorOf(const std::function<void(Parameters&)>& change)
 
 TEST(PaxosParameters, ValuesOutOfRangeGiveOneSentence)
 {
-    EXPECT_EQ(errorOf([](auto&) {}), "");
+    EXPECT_EQ(errorOf([](auto&) { }), "");
     EXPECT_EQ(errorOf([](auto& p) { p.nodes = 0; }),
               "nodes: expected a number from 1 to 99, found 0");
     EXPECT_EQ(errorOf([](auto& p) { p.window = 0; }),

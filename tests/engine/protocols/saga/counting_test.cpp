@@ -18,7 +18,7 @@ Parameters unguarded(const std::string& sagas)
     return scripted("service bank x=1000 service door y=0 " + sagas);
 }
 
-Parameters guardedBy(bool Parameters::*countermeasure, const std::string& sagas)
+Parameters guardedBy(bool Parameters::* countermeasure, const std::string& sagas)
 {
     auto parameters = unguarded(sagas);
     parameters.*countermeasure = true;

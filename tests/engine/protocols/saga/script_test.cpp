@@ -210,7 +210,7 @@ TEST(SagaParameters, ErrorNamesTheParameterOutOfRange)
         const auto result = sagaProtocol().setup(describe::toValue(parameters));
         return result ? std::string() : result.error().message;
     };
-    EXPECT_EQ(message([](auto&) {}), "");
+    EXPECT_EQ(message([](auto&) { }), "");
     EXPECT_EQ(message([](auto& each) { each.timeout = Duration(0); }),
               "timeout: expected a duration from 1 µs to a day, found 0 s");
     EXPECT_EQ(message([](auto& each) { each.mostBackOff = 1ms; }),

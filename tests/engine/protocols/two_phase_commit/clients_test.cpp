@@ -19,7 +19,7 @@ std::string errorOf(const std::function<void(Parameters&)>& change)
 
 TEST(TwoPhaseCommitParameters, ValuesOutOfRangeGiveOneSentence)
 {
-    EXPECT_EQ(errorOf([](auto&) {}), "");
+    EXPECT_EQ(errorOf([](auto&) { }), "");
     EXPECT_EQ(errorOf([](auto& p) { p.coordinators = 0; }),
               "coordinators: expected a number from 1 to 20, found 0");
     EXPECT_EQ(errorOf([](auto& p) { p.participants = 51; }),

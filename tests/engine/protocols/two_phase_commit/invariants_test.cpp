@@ -77,9 +77,8 @@ TEST(TwoPhaseCommitInvariants, OneDecision)
     EXPECT_EQ(wrong.problem(), "transaction 1 is committed at p1 and aborted at p2");
     Watched guessed("AC1: one decision");
     guessed.pretend(p1, [](Out& out) { out.write(HeuristicRecord{1, Outcome::Aborted}); });
-    guessed.pretend(tm, [](Out& out) {
-        out.write(DecisionRecord{1, Outcome::Committed, both(), {}, {}});
-    });
+    guessed.pretend(
+        tm, [](Out& out) { out.write(DecisionRecord{1, Outcome::Committed, both(), {}, {}}); });
     EXPECT_EQ(guessed.problem(),
               "transaction 1 is aborted at p1 (by an operator) and committed at tm1");
 }
@@ -88,10 +87,7 @@ TEST(TwoPhaseCommitInvariants, DecisionLostInACrashDoesNotCount)
 {
     Watched watched("AC1: one decision");
     watched.pretend(
-        tm,
-        [](Out& out) {
-            out.write(DecisionRecord{1, Outcome::Committed, both(), {}, {}});
-        },
+        tm, [](Out& out) { out.write(DecisionRecord{1, Outcome::Committed, both(), {}, {}}); },
         false);
     watched.start(tm);
     decide(watched, p1, Outcome::Aborted);
@@ -147,19 +143,19 @@ TEST(TwoPhaseCommitInvariants, AbortNeedsAReason)
         watched.pretend(tm, [&](Out& out) { out.reply({clientId(1), 1}, Aborted{1, reason}); });
         return watched.problem();
     };
-    const auto nothing = [](Watched&) {};
+    const auto nothing = [](Watched&) { };
     EXPECT_EQ(problemOf(Reason::VotedNo, nothing),
               "tm1 aborts transaction 1 (votedNo), and nothing of the kind has happened");
     EXPECT_NE(problemOf(Reason::None, nothing), "");
     EXPECT_NE(problemOf(Reason::Died, nothing), "");
     EXPECT_NE(problemOf(Reason::Silence, nothing), "");
     EXPECT_NE(problemOf(Reason::Recovered, nothing), "");
-    EXPECT_EQ(
-        problemOf(Reason::VotedNo,
-                  [](Watched& watched) {
-                      watched.pretend(p1, [](Out& out) { out.send(NodeId(tm), VoteNo{1, ""}); });
-                  }),
-        "");
+    EXPECT_EQ(problemOf(Reason::VotedNo,
+                        [](Watched& watched) {
+                            watched.pretend(p1,
+                                            [](Out& out) { out.send(NodeId(tm), VoteNo{1, ""}); });
+                        }),
+              "");
     EXPECT_EQ(problemOf(Reason::Died,
                         [](Watched& watched) {
                             watched.pretend(p1, [](Out& out) {
@@ -334,12 +330,7 @@ TEST(TwoPhaseCommitInvariants, AcknowledgedCommitsSurvive)
     decide(undone, p1, Outcome::Aborted);
     EXPECT_EQ(undone.problem(), "p1 aborts transaction 1, which was acknowledged as committed");
     Watched early("acknowledged commits survive");
-    early.pretend(
-        p1,
-        [](Out& out) {
-            out.write(PrepareRecord{1, both(), {}}, Sync::Lazy);
-        },
-        false);
+    early.pretend(p1, [](Out& out) { out.write(PrepareRecord{1, both(), {}}, Sync::Lazy); }, false);
     early.pretend(tm, acknowledges);
     EXPECT_EQ(early.problem(),
               "tm1 acknowledges transaction 1, and p1 has nothing of it on its disk");

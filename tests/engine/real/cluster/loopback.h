@@ -261,8 +261,7 @@ public:
             }
             if (redirected.empty()) {
                 ++i;
-                testing::runUntil(
-                    m_io, [] { return false; }, std::chrono::milliseconds(20));
+                testing::runUntil(m_io, [] { return false; }, std::chrono::milliseconds(20));
             }
         }
         return reply;
@@ -317,8 +316,7 @@ public:
                 return ear;
             },
             [&](const std::string& why, std::optional<Rejection>) { ear->onClosed(why); });
-        testing::runUntil(
-            m_io, [&] { return ear->over; }, timeout);
+        testing::runUntil(m_io, [&] { return ear->over; }, timeout);
         if (open) {
             open->close("done");
         }

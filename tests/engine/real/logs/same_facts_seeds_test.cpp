@@ -274,7 +274,7 @@ TEST(SameFacts, ACommandThatReplaysRestartingContainersPassesEachLineAsOftenAsIt
                                  containers.at(static_cast<std::size_t>(line[1] - '0'))
                                      .passed.emplace_back(line.substr(line.find('|') + 2));
                              },
-                             [] {}});
+                             [] { }});
         const bool hasTimes = dice.chance(0.5);
         int number = 0;
         const auto uniqueLine = [&] {

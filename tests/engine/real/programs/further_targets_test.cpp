@@ -129,12 +129,10 @@ struct PlayedLogs
 
     void operator()(Rehearsal& run, const Message& message)
     {
-        const auto logOf = [&](std::string_view key) -> auto&
-        {
+        const auto logOf = [&](std::string_view key) -> auto& {
             return logs[(shares ? "" : message.to + " ") + std::string(key)];
         };
-        const auto commitOf = [&](std::string_view key) -> auto&
-        {
+        const auto commitOf = [&](std::string_view key) -> auto& {
             return commits[(lists == Lists::OfEachClient ? message.from : message.to) + " "
                            + std::string(key)];
         };

@@ -12,7 +12,7 @@ TEST(TimedFaultsOfPrograms, EndOnlyThemselvesAndRepeat)
     Rehearsal run("workload=echo nodes=3 rate=0 time=1s\n"
                   "isolate n1 for 500ms\ncut n1 n2 for 100ms every 200ms times 2\n"
                   "at 600ms link n2 latency=5ms for 100ms\n");
-    const auto& trace = *run.run([](Rehearsal&, const Message&) {}).trace;
+    const auto& trace = *run.run([](Rehearsal&, const Message&) { }).trace;
     std::vector<std::string> acts;
     for (EventId id(1); id.value <= trace.size(); ++id.value) {
         if (trace[id].kind == trace::Kind::Act) {

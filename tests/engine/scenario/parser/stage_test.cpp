@@ -42,7 +42,7 @@ class StagedStory
 public:
     explicit StagedStory(const std::string& text, StageDirector::Translate translate = {})
         : recording(
-            session::recordScenario(preparePlan(parseScenario(text).value()).value()).value())
+              session::recordScenario(preparePlan(parseScenario(text).value()).value()).value())
         , director(recording.trace, std::move(translate))
     {
         trace::forEach(*recording.trace, EventId(1), EventId(recording.trace->size()),

@@ -32,7 +32,7 @@ MitigationResults mitigationsOf(const explain::incidents::ReportedRun& run)
 {
     return findMitigations(session::RunPrefix::from(run.recording),
                            run.incidents.at(run.incidents.size() - 1), {},
-                           [](const MitigationResults&) {})
+                           [](const MitigationResults&) { })
         .value();
 }
 

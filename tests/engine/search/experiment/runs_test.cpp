@@ -16,7 +16,7 @@ class Clicked
 public:
     explicit Clicked(const std::string& text)
         : m_plan(
-            scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
+              scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
         , m_simulation(m_plan)
     {
     }

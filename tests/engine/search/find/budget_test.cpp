@@ -18,7 +18,7 @@ using testing::MatchesRegex;
 using testing::Not;
 
 /// The lines of all faults that this amount allows as a first act.
-std::set<std::string> faultsWithin(std::uint32_t FaultBudget::*kind, std::uint32_t amount)
+std::set<std::string> faultsWithin(std::uint32_t FaultBudget::* kind, std::uint32_t amount)
 {
     const auto plan = planOf("cluster paxos nodes=3 clients=2\n");
     const ActPicker picker(RequestGenerator::make(plan, {}).value());

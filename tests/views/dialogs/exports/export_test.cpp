@@ -39,14 +39,14 @@ protected:
         ASSERT_TRUE(testing_support::waitUntil(
             [this] { return !run.snapshot().running && run.eventCount() > 20; }));
         cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
-        ExportableView view{
-            QStringLiteral("Timeline"), [] {
-                render::Drawing drawing;
-                drawing.width = 40;
-                drawing.height = 30;
-                drawing.add(render::RectItem{{0, 0, 40, 30}, 0, {render::ColorRole::Bad}});
-                return drawing;
-            }};
+        ExportableView view{QStringLiteral("Timeline"), [] {
+                                render::Drawing drawing;
+                                drawing.width = 40;
+                                drawing.height = 30;
+                                drawing.add(
+                                    render::RectItem{{0, 0, 40, 30}, 0, {render::ColorRole::Bad}});
+                                return drawing;
+                            }};
         dialog = std::make_unique<ExportDialog>(
             theme, run,
             std::vector{make.viewOffer(view),

@@ -77,7 +77,7 @@ void PastFaultEditor::finishRequest()
     m_percent = 0;
     ++m_generation;
     if (m_worker) {
-        m_worker->submit([] {});
+        m_worker->submit([] { });
     }
     m_base = isBusy() ? m_run.snapshot().branch() : session::Branch{};
     emit changed();

@@ -65,13 +65,12 @@ TEST(Peers, LogAMessageThatIsTooLargeOnce)
     Bytes body;
     describe::encode(put.value(), body);
     auto& host = cluster.daemons.at(leader)->host();
-    ASSERT_TRUE(host.submitOrQueue({clientId(1), 1}, body, [](node::Answer, const Bytes&) {}));
+    ASSERT_TRUE(host.submitOrQueue({clientId(1), 1}, body, [](node::Answer, const Bytes&) { }));
     const auto& journal = cluster.journals[leader];
     const std::string error = "a message is too large to be sent";
     ASSERT_TRUE(cluster.runUntil([&] { return journal.text().find(error) != std::string::npos; }));
     // Heartbeats repeat the message meanwhile.
-    testing::runUntil(
-        io, [] { return false; }, std::chrono::milliseconds(200));
+    testing::runUntil(io, [] { return false; }, std::chrono::milliseconds(200));
     const auto text = journal.text();
     EXPECT_EQ(text.find(error), text.rfind(error)) << text;
     EXPECT_THAT(text, HasSubstr("type='AppendEntries'"));
@@ -334,7 +333,7 @@ TEST(Daemon, RejectsUnknownPeersWithTheReason)
         EXPECT_EQ(rejected, code) << why;
         EXPECT_THAT(why, HasSubstr(part));
     };
-    EXPECT_EQ(knock([](Hello&) {}).second, "welcome");
+    EXPECT_EQ(knock([](Hello&) { }).second, "welcome");
     refused(Rejection::Cluster, "this is cluster 'test', not 'prod'",
             [](Hello& hello) { hello.cluster = "prod"; });
     refused(Rejection::Cluster, "its id is the cluster's, not another's",

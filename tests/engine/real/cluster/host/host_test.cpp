@@ -58,7 +58,7 @@ public:
         heard.push_back(describe::nameOf(answer) + " " + describe::brief(body->describe()));
         onHeard();
     }
-    std::function<void()> onHeard = [] {};
+    std::function<void()> onHeard = [] { };
     std::vector<std::string> heard;
 };
 
@@ -106,8 +106,7 @@ protected:
     /// Runs everything that is ready, and waits long enough to see unwanted effects.
     void rest(std::chrono::milliseconds time = 30ms)
     {
-        testing::runUntil(
-            io, [] { return false; }, time);
+        testing::runUntil(io, [] { return false; }, time);
     }
 
     [[nodiscard]] const Puppet& puppet() const { return node::machineOf<Puppet>(host->node()); }

@@ -28,8 +28,7 @@ struct Machine
 
     InputLog feed(InputLogLimits limits = {})
     {
-        return InputLog(
-            3, [this] { return stand(); }, limits);
+        return InputLog(3, [this] { return stand(); }, limits);
     }
 };
 

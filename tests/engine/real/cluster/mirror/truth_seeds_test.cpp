@@ -157,10 +157,13 @@ private:
 
     [[nodiscard]] bool hasCome(std::size_t place, Duration at) const
     {
-        return at < cluster.now - 1s && std::ranges::none_of(m_lost, [&](const auto& each) {
-                   const auto& [whose, from, to] = each;
-                   return whose == place && from <= at && at <= to;
-               });
+        return at < cluster.now - 1s
+            && std::ranges::none_of(
+                   m_lost,
+                   [&](const auto& each) {
+                       const auto& [whose, from, to] = each;
+                       return whose == place && from <= at && at <= to;
+                   });
     }
 
     void expectAllThatSurvived()

@@ -109,8 +109,7 @@ protected:
         }
     }
 
-    void restart(
-        NodeId node, const std::function<void()>& between = [] {})
+    void restart(NodeId node, const std::function<void()>& between = [] { })
     {
         nodes->run([&] {
             nodes->cluster.stop(node);

@@ -20,8 +20,7 @@ std::vector<Entry> wholeInputLogOf(const Host& host)
 
 void runLoopFor(boost::asio::io_context& io, std::chrono::milliseconds time)
 {
-    testing::runUntil(
-        io, [] { return false; }, time);
+    testing::runUntil(io, [] { return false; }, time);
 }
 
 TEST(ProcessPauses, ReachTheTraceWithTheRequestThatWaited)
@@ -193,7 +192,7 @@ protected:
         node::makePayload(test::puppet::Puppet::Request(test::puppet::Do{"say 2 hi"}))
             ->encode(body);
         ASSERT_TRUE(
-            host(from).submitOrQueue({clientId(1), ++sent}, body, [](node::Answer, Bytes) {}));
+            host(from).submitOrQueue({clientId(1), ++sent}, body, [](node::Answer, Bytes) { }));
         runLoopFor(io, 100ms);
     }
 

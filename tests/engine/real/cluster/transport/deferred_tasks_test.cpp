@@ -70,9 +70,9 @@ TEST(DeferredTasks, AreReleasedWithTheContext)
     {
         boost::asio::io_context io(1);
         turn = DeferredTasks::forExecutor(io.get_executor());
-        turn->defer([held] {});
+        turn->defer([held] { });
     }
-    turn->defer([held] {});
+    turn->defer([held] { });
     EXPECT_EQ(held.use_count(), 1);
 }
 

@@ -154,7 +154,7 @@ TEST_F(HostNames, ADialPassesAnAddressThatClosesTheConnection)
 {
     listen("own 127.0.0.1");
     Tcp::acceptor other(io, secondAddress());
-    other.async_accept([](const boost::system::error_code&, Tcp::socket) {});
+    other.async_accept([](const boost::system::error_code&, Tcp::socket) { });
     EXPECT_THAT(outcomeOf("both 127.0.0.2 127.0.0.1"), HasSubstr("reached"));
 }
 

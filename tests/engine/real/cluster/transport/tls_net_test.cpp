@@ -155,8 +155,7 @@ protected:
         boost::asio::async_read(
             socket, boost::asio::dynamic_buffer(heard),
             [&](const boost::system::error_code&, std::size_t) { over = true; });
-        EXPECT_TRUE(testing::runUntil(
-            io, [&] { return over; }, deadline));
+        EXPECT_TRUE(testing::runUntil(io, [&] { return over; }, deadline));
         return heard;
     }
 

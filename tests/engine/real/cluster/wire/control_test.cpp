@@ -79,8 +79,8 @@ class FakeNode final : public ObservedNode
 public:
     explicit FakeNode(InputLogLimits limits = {}, std::uint64_t incarnation = 4)
         : log(
-            incarnation, [this] { return stand(); }, limits,
-            [this] { return disk ? largeStateBytes + 1 : 0; })
+              incarnation, [this] { return stand(); }, limits,
+              [this] { return disk ? largeStateBytes + 1 : 0; })
     {
     }
 

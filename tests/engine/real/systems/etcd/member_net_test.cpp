@@ -261,10 +261,11 @@ TEST_F(EtcdMember, IsReadWithoutAQuorumAndByAnyUser)
     serve([&](BytesView got) {
         const auto has = [got](std::string_view part) { return got.find(part) != got.npos; };
         logins += has("authenticate") ? 1 : 0;
-        return has("/debug/vars") ? httpAnswer(
-                   200,
-                   R"({"raft.status":{"id":"ff","term":7,"raftState":"StateFollower","lead":")"
-                       + leader + "\"}}")
+        return has("/debug/vars")
+            ? httpAnswer(
+                  200,
+                  R"({"raft.status":{"id":"ff","term":7,"raftState":"StateFollower","lead":")"
+                      + leader + "\"}}")
             : has("authenticate") ? login
             : !has("Authorization")
             ? httpAnswer(400, R"({"message":"etcdserver: user name is empty"})")

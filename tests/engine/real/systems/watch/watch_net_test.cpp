@@ -432,7 +432,7 @@ backend api
     for (int i = 0; i < 2; ++i) {
         clients
             .emplace_back(loop, ConnectionConfig{.address = {"127.0.0.1", ports[0]}},
-                          Connection::Handlers{[](BytesView) {}, [](const Error&) {}})
+                          Connection::Handlers{[](BytesView) { }, [](const Error&) { }})
             .send(request);
     }
     EXPECT_TRUE(sees("lb1.queue == 1 and size(lb1.alarms) == 1"));
@@ -473,7 +473,7 @@ listen web
     const auto send = [&](std::uint16_t port, const std::string& text) {
         clients
             .emplace_back(loop, ConnectionConfig{.address = {"127.0.0.1", port}},
-                          Connection::Handlers{[](BytesView) {}, [](const Error&) {}})
+                          Connection::Handlers{[](BytesView) { }, [](const Error&) { }})
             .send(text);
     };
     for (int i = 0; i < 2; ++i) {

@@ -84,8 +84,7 @@ std::string whyOutdated(std::string_view name, const Ancestry& known, const Ance
                       name, known.bootCount());
 }
 
-std::string whyOutdated(std::string_view name, const LegacyDiskCounters& known,
-                        const LegacyDiskCounters& now)
+std::string whyOutdated(std::string_view name, const DiskCounters& known, const DiskCounters& now)
 {
     if (now.disk > known.disk) {
         return {};

@@ -53,7 +53,7 @@ std::string whyOutdated(std::string_view name, const Ancestry& known, const Ance
 
 /// The counters that releases up to 0.5 report about a disk. They are weaker than an Ancestry,
 /// because an older copy can catch up with them.
-struct LegacyDiskCounters
+struct DiskCounters
 {
     std::string directory{}; ///< the data directory's random id
     std::int64_t disk = 0;
@@ -61,7 +61,6 @@ struct LegacyDiskCounters
     std::uint64_t boot = 0; ///< the id of the newest boot
     std::uint64_t records = 0;
 };
-std::string whyOutdated(std::string_view name, const LegacyDiskCounters& known,
-                        const LegacyDiskCounters& now);
+std::string whyOutdated(std::string_view name, const DiskCounters& known, const DiskCounters& now);
 
 } // namespace lightcone::faults::disk_guard

@@ -136,9 +136,8 @@ std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& 
         return {};
     }
     return faults::disk_guard::whyOutdated(
-        name,
-        faults::disk_guard::LegacyDiskCounters{{}, known.replaced, 0, known.boot, known.durable},
-        faults::disk_guard::LegacyDiskCounters{{}, theirs.disk, 1, next->id, next->records});
+        name, faults::disk_guard::DiskCounters{{}, known.replaced, 0, known.boot, known.durable},
+        faults::disk_guard::DiskCounters{{}, theirs.disk, 1, next->id, next->records});
 }
 
 void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,

@@ -15,8 +15,7 @@ constexpr const char* recordsName = "peers";
 // A record fills a sector, which a disk writes completely or not at all.
 constexpr std::size_t recordBytes = 512;
 
-faults::disk_guard::LegacyDiskCounters countsOf(std::uint64_t incarnation,
-                                                const SenderIdentity& data)
+faults::disk_guard::DiskCounters countsOf(std::uint64_t incarnation, const SenderIdentity& data)
 {
     return {data.folder, data.replaced, incarnation, data.boot, data.durable};
 }

@@ -69,8 +69,7 @@ TEST_F(GuardOfThree, ACopyThatLacksRecordsStaysRefusedWhenItHasMore)
     boot(copy, 500);
     EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()),
                 HasSubstr("it had 20, and it has 10"));
-    EXPECT_EQ(whyOutdated("n2", LegacyDiskCounters{"d", 0, 1, 2, 20},
-                          LegacyDiskCounters{"d", 0, 3, 5, 500}),
+    EXPECT_EQ(whyOutdated("n2", DiskCounters{"d", 0, 1, 2, 20}, DiskCounters{"d", 0, 3, 5, 500}),
               "");
     boot(second, 20);
     EXPECT_EQ(first.whyRefused("n2", n2, second.ownAncestry()), "");

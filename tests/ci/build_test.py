@@ -80,7 +80,7 @@ class PlainBuild(unittest.TestCase):
 
     def test_the_window_waits_for_no_module(self):
         commands = output_of("ninja", "-C", self.folder, "-t", "commands", "lightcone")
-        self.assertEqual(set(re.findall(r"-o lib/liblightcone_(\w+)\.so", commands)),
+        self.assertEqual(set(re.findall(r"-o lib/lightcone/liblightcone_(\w+)\.so", commands)),
                          {"engine", "simulation", "analysis", "session"})
 
     def test_optimises_all_code_of_packages_in_full(self):

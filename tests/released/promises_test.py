@@ -156,7 +156,10 @@ class StoredData(unittest.TestCase):
     def test_sessions_run(self):
         for file in saved_sessions():
             done = run("lightcone-cli", "run", file)
-            self.assertEqual(done.returncode, 0, f"{file}\n{done.stdout}{done.stderr}")
+            # A solved puzzle violates an invariant, as it did when it was saved.
+            status = 1 if re.search(r"^#: branch .* ✓ ", file.read_text(), re.M) \
+                and "mistake=" in file.read_text() else 0
+            self.assertEqual(done.returncode, status, f"{file}\n{done.stdout}{done.stderr}")
 
     def test_nodes_answer_from_their_old_data(self):
         for protocol, (request, answer) in WRITTEN.items():

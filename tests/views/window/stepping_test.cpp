@@ -201,7 +201,9 @@ TEST_F(ManualStepping, KeysElectALeaderAndUndoTakesBackOneChoice)
     ASSERT_TRUE(testing_support::waitUntil([this] {
         const auto text = run().session().toScenarioText();
         return text
-            && QString::fromStdString(*text).count(QRegularExpression("pick (#|n. election)")) == 5;
+            && QString::fromStdString(*text).count(
+                   QRegularExpression("pick (\\w+ from |n. election)"))
+            == 5;
     }));
     settle();
     EXPECT_THAT(field("n1", "role") + field("n2", "role") + field("n3", "role"),

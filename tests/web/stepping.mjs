@@ -108,7 +108,7 @@ await runTests(browser, {
         await reader.sees("#menu", "Rule: ");
         assert.match(await browser.ask(() => [...document.querySelectorAll("#menu .changed")].map((each) => each.innerText).join()), /term: \d → \d/);
         await reader.keepPicture("fields");
-        assert.match(await reader.savedSession(), /\bhold #\d+/);
+        assert.match(await reader.savedSession(), /\bhold \w+ from \w+ to \w+/);
     },
 
     async "the diagram zooms, and is saved as SVG"() {

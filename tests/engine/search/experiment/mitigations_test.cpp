@@ -353,7 +353,9 @@ TEST(Advice, TheCardsKnowWhichChangeWeakensWhichGuarantee)
     EXPECT_EQ(weakened("paxos", "q2=3"), "") << "that is the majority";
     EXPECT_EQ(weakened("paxos", "q2=2"), "crash tolerance");
     EXPECT_EQ(weakened("paxos", "q1=2"), "crash tolerance");
-    EXPECT_EQ(weakened("replication", "acknowledge=async"), "durability and linearizability");
+    EXPECT_EQ(weakened("replication", "acknowledge=async"),
+              "durability, durability during faults and linearizability");
+    EXPECT_EQ(weakened("replication", "minCopies=1"), "durability during faults");
     EXPECT_EQ(weakened("replication", "strategy=chain"), "");
     EXPECT_EQ(weakened("replication strategy=chain", "reads=any"), "");
     EXPECT_THAT(weakened("replication strategy=quorum", "r=1"), testing::StartsWith("fresh reads"));

@@ -111,7 +111,7 @@ private:
 };
 
 /// Returns true if the events differ at most in the wording of their texts.
-bool isSameButForWording(const trace::Event& a, const trace::Event& b)
+bool haveSameFacts(const trace::Event& a, const trace::Event& b)
 {
     const auto factsOf = [](const trace::Event& event) {
         Bytes payload;
@@ -146,8 +146,7 @@ RepeatedFlight repeatWhileAgreeing(const scenario::parser::PlanPtr& plan, Flight
         }
         const auto after = run.trace()->size();
         for (auto number = before + 1; number <= std::min(after, stored.events()); ++number) {
-            if (!isSameButForWording((*run.trace())[EventId(number)],
-                                     (*stored.trace)[EventId(number)])) {
+            if (!haveSameFacts((*run.trace())[EventId(number)], (*stored.trace)[EventId(number)])) {
                 return false;
             }
         }

@@ -1,6 +1,7 @@
 #include "engine/session/runner/erased_writes.h"
 
 #include "engine/analysis/history/trace_history.h"
+#include "engine/faults/actions/stored_act.h"
 #include "engine/node/rescue.h"
 #include "engine/sim/disk_backups.h"
 
@@ -90,6 +91,27 @@ bool wentWithADisk(const analysis::history::Operation& write, const sim::DiskBac
     return false;
 }
 
+/// Returns the last act that replaced a disk before the first backup, or an empty id. The
+/// simulation has not kept that disk, so an earlier write may have gone with it.
+EventId lastUnkeptReplacement(const trace::Trace& trace, const sim::Simulation& world)
+{
+    using faults::actions::SetDisk;
+    const auto& kept = world.recovery().backups()->swaps();
+    EventId last;
+    trace::forEach(trace, EventId(1), world.last(), [&](EventId id, const trace::Event& event) {
+        if (event.kind != trace::Kind::Act
+            || std::ranges::contains(kept, id, &sim::DiskBackups::DiskSwap::act)) {
+            return;
+        }
+        const auto act = faults::actions::parseActEvent(event);
+        const auto* disk = act ? std::get_if<SetDisk>(&*act) : nullptr;
+        if (disk != nullptr && disk->state == faults::actions::DiskState::Replaced) {
+            last = id;
+        }
+    });
+    return last;
+}
+
 bool isAmongDiscarded(const analysis::history::Operation& write, const sim::Simulation& world)
 {
     const auto isSame = [&](const std::string& key, const std::string& value) {
@@ -150,12 +172,13 @@ analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace,
     gathered.readEvents(world.last());
     const auto history = gathered.history();
     const auto unknown = keysOfOtherRequests(*trace, world.last());
+    const auto judgedAfter = lastUnkeptReplacement(*trace, world);
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {
         if (write.action == analysis::history::Action::Read || !write.value || write.missed
-            || write.ending != analysis::history::OperationStatus::Ok
-            || unknown.contains(write.key)) {
+            || write.ending != analysis::history::OperationStatus::Ok || unknown.contains(write.key)
+            || write.request < judgedAfter) {
             continue;
         }
         ++examined;

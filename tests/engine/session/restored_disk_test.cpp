@@ -96,6 +96,20 @@ expect no write erased
                                    "lost writes")));
 }
 
+TEST(RestoredDisk, AWriteThatWentWithReplacedDisksBeforeTheFirstBackupIsNotErased)
+{
+    const auto run = runRestoring(R"(cluster raft nodes=3
+partition {n3} {n1 n2}
+request put x 15
+at 1s disk n1 replace
+disk n2 replace
+disk n3 save
+run 100ms
+expect no write erased
+)");
+    EXPECT_THAT(run.failures, Not(Contains(HasSubstr("erased its last copy"))));
+}
+
 TEST(RestoredDisk, ThatLacksNothingTakesPart)
 {
     EXPECT_THAT(runRestoring(ledByTheFirst() + R"(crash n2

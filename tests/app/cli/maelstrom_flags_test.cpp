@@ -214,9 +214,11 @@ TEST_F(MaelstromFlags, ConcurrencyCountsAllClientsOrThoseOfEachNode)
 
 TEST_F(MaelstromFlags, AFlagWithADashGoesToTheProgramWithAWarning)
 {
+    std::filesystem::rename(folder / "node.py", folder / "inner.py");
+    putScript("node.py", "#!/bin/sh\necho \"$@\" > arguments\nexec python3 inner.py\n");
     const auto outcome = test("-w echo --node-count 1 –-nemesis partition");
     EXPECT_EQ(outcome.status, 0);
-    EXPECT_THAT(outcome.out, HasSubstr("node.py –-nemesis partition"));
+    EXPECT_EQ(read("arguments"), "–-nemesis partition\n");
     EXPECT_THAT(outcome.err, HasSubstr("'–-nemesis' begins with a dash"));
 }
 

@@ -139,12 +139,13 @@ TEST_P(BadDayOfALog, MachinesRestoredFromSnapshotsServeAgain)
     EXPECT_THAT(ask("get x"), HasSubstr("value 3"));
 }
 
-TEST_F(BadDay, TheDefaultLoadStartsTheSagaOfTheScript)
+TEST_F(BadDay, ALoadStartsOnlyTheSagaThatItNames)
 {
     begin("--protocol saga --set 'script=service a x=0 saga buy step s on a: add x 1 pivot'", 0);
     nodes->startAll();
     untilHealthy();
-    succeed(fmt::format("lightcone-cli load {} --operations 20 --timeout 30s", operatorFile));
+    succeed(fmt::format("lightcone-cli load {} --operations 20 --timeout 30s --mix '{{start buy}}'",
+                        operatorFile));
     EXPECT_THAT(ask("get x"), HasSubstr("20"));
 }
 

@@ -217,10 +217,12 @@ TEST(Exploration, SaysWhatOnlyTheRandomSearchCanDo)
 
 TEST(RunUntilViolation, AHistoryThatCannotBeCheckedIsNotAViolation)
 {
-    const auto plan = planOf("cluster replication strategy=quorum\nrequest get x\nuntil "
-                             "replied\nexpect history linearizable");
-    const auto failures = session::recordScenario(plan).value().run->failures();
-    EXPECT_THAT(failures.at(0).text, testing::HasSubstr("cannot be judged"));
+    const auto plan = planOf("cluster replication strategy=quorum nodes=5 n=5 r=3 w=3 clients=2\n"
+                             "request put y 1 from c1 to n1\nrequest put y 2 from c2 to n2\n"
+                             "until replied\nrequest get y\nuntil replied\n"
+                             "expect history linearizable");
+    // The read returns siblings, so the expectation does not hold, but nothing is violated.
+    EXPECT_EQ(session::recordScenario(plan).value().run->failures().size(), 1U);
     EXPECT_FALSE(runUntilViolation(plan).violation);
 }
 

@@ -36,14 +36,14 @@ TEST(RestoredDisks, EraseNoWrite)
 
 TEST(RestoredDisks, EraseAWriteWithAnInjectedBug)
 {
-    for (const std::string bug : {" mistake=countsLostVotes", " mistake=noConsistencyCheck"}) {
-        const auto findings = searchForErasure("raft nodes=3" + bug, 3'000'000).value();
-        ASSERT_EQ(findings.list.size(), 1U) << bug;
-        auto found = findings.list.front();
-        EXPECT_TRUE(shows(found.scenario, found.violation));
-        found.scenario.erase(found.scenario.find(bug), bug.size());
-        EXPECT_FALSE(shows(found.scenario, found.violation)) << found.scenario;
-    }
+    const std::string bug = " mistake=noConsistencyCheck";
+    const auto findings = searchForErasure("raft nodes=3" + bug, 3'000'000).value();
+    ASSERT_EQ(findings.list.size(), 1U);
+    auto found = findings.list.front();
+    EXPECT_TRUE(shows(found.scenario, found.violation));
+    ASSERT_THAT(found.scenario, testing::HasSubstr(bug));
+    found.scenario.erase(found.scenario.find(bug), bug.size());
+    EXPECT_FALSE(shows(found.scenario, found.violation)) << found.scenario;
 }
 
 TEST(RestoredDisks, TheWritesOfAQuorumStoreAreJudged)

@@ -300,8 +300,7 @@ TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
     EXPECT_TRUE(dialog.scenario().endsWith("nodes=4 preVote=true checkQuorum=false clients=4\n"))
         << "what the person has typed wins";
     dialog.selectProtocol(QStringLiteral("paxos"));
-    EXPECT_EQ(dialog.scenario(),
-              "cluster paxos seed=7 latency=\"exp 3ms\" preVote=true clients=4\n");
+    EXPECT_EQ(dialog.scenario(), "cluster paxos seed=7 latency=\"exp 3ms\" clients=4\n");
 }
 
 } // namespace

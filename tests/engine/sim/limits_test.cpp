@@ -89,10 +89,10 @@ TEST(Limits, aBurstMayQueueLongerThanALastingOverload)
     LimitedRun run({{"cpuTime", "10ms"}, {"clientTimeout", "640ms"}, {"clientPatience", "640ms"}});
     const auto admittedOfTwentyAt = [&](Duration time) {
         run.until(time);
-        const auto before = run.drops(trace::droppedByOverflow).size();
+        const auto before = run.drops(trace::droppedByAdmission).size();
         run.ask(20);
         run.until(time + 5ms);
-        return 20 - (run.drops(trace::droppedByOverflow).size() - before);
+        return 20 - (run.drops(trace::droppedByAdmission).size() - before);
     };
     // The last one finds one step in progress, and 160 or 20 ms of steps that wait.
     EXPECT_EQ(admittedOfTwentyAt(0ms), 18U);

@@ -214,7 +214,7 @@ TEST(NewRunDialog, RemembersTheSettingsOfEachProtocol)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.restoreSettings(
         {{"cluster paxos seed=3 nodes=7", "cluster raft seed=9 latency=\"exp 3ms\" nodes=3"}, 0});
-    EXPECT_EQ(dialog.scenario(), "cluster paxos seed=3 nodes=7 preVote=true clients=4\n");
+    EXPECT_EQ(dialog.scenario(), "cluster paxos seed=3 nodes=7 clients=4\n");
     dialog.selectProtocol(QStringLiteral("raft"));
     dialog.settingsTable().item(0, 1)->setText(QStringLiteral("4"));
     EXPECT_EQ(dialog.savedSettings().clusters,

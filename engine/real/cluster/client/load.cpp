@@ -304,6 +304,10 @@ private:
     void ended(LoadOperation& operation)
     {
         operation.ended = steadyNow();
+        if (m_stopping && m_asked == m_plan.operations) {
+            m_stoppedAt =
+                operation.ended; // A load of so many operations lasts until all have ended.
+        }
         endWait(operation.number, requestOf(operation));
         --m_clients[operation.client].open;
         if (onEnded) {
@@ -393,7 +397,8 @@ private:
     {
         if (m_stopping && m_intendedStarts.empty() && !m_abandoned) {
             m_result.unavailable = unavailable();
-            m_result.elapsed = std::max(m_stoppedAt - m_measured, Duration::zero());
+            // Operations that complete after the stop are counted, so their time must count too.
+            m_result.elapsed = std::max(m_stoppedAt, m_lastDone) - m_measured;
             // Also count an outage that lasts until the end of the load, and so is not ended by a
             // response.
             m_result.longestGap = std::max(m_result.longestGap, m_stoppedAt - m_lastDone);

@@ -251,6 +251,21 @@ TEST_F(LoadTest, ClosedLoopEndsAfterTheGivenOperations)
     EXPECT_EQ(sum, 400U);
 }
 
+// All operations are in flight when the load stops, because it has as many clients or is short.
+TEST_F(LoadTest, TheMeasuredTimeCoversEachCountedOperation)
+{
+    for (const bool isCounted : {true, false}) {
+        auto plan = planOf("put", 20);
+        plan.clients = 8;
+        plan.operations = isCounted ? 5 : 0;
+        plan.lasts = isCounted ? Duration::zero() : Duration(1);
+        const auto result = run(plan);
+        ASSERT_GE(result.done, 5U);
+        EXPECT_GE(result.elapsed, result.longestGap);
+        EXPECT_GE(result.elapsed, result.latency.most());
+    }
+}
+
 TEST_F(LoadTest, AnOpenLoopKeepsItsRate)
 {
     auto plan = planOf("put", 20);

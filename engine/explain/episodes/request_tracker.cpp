@@ -1,6 +1,7 @@
 #include "engine/explain/episodes/request_tracker.h"
 
 #include "engine/analysis/requests/imported_path.h"
+#include "engine/analysis/requests/write_outages.h"
 #include "engine/describe/text.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/trace/index.h"
@@ -100,6 +101,7 @@ void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Re
     }
     if (request != nullptr && request->end == id) {
         recordKeyOwner(*request);
+        trackWrites(*request);
         handleRequestEnd(*request, std::move(failure));
     } else if (request != nullptr && request->first != request->begin) {
         addToBacklog(id, *request);
@@ -126,6 +128,10 @@ void RequestTracker::recordKeyOwner(const Request& request)
 void RequestTracker::handleFaultOrRecovery(const Episode& change)
 {
     m_failedAt.reset();
+    if (change.kind == EpisodeKind::Recovery) {
+        m_writableAt = std::max(m_writableAt, change.from);
+        m_writesWaitSince.reset();
+    }
     if (change.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition)
         && change.nodes.size() == 1 && m_owners.contains(change.nodes.front())
         && m_keys.size() <= maxKeys) {
@@ -141,6 +147,22 @@ void RequestTracker::handleFaultOrRecovery(const Episode& change)
             m_findings->addRepeat(std::move(*line));
             m_backlog.reset();
         }
+    }
+}
+
+/// Tracks writes apart from reads, because a successful read does not show that writes work.
+void RequestTracker::trackWrites(const Request& request)
+{
+    const auto& cards = m_cluster->about().card.requests;
+    if (analysis::requests::isRead(request, m_cluster->about())
+        || (request.kind < cards.size() && cards[request.kind].needsOperator)) {
+        return;
+    }
+    if (request.isDone()) {
+        m_writableAt = request.ended;
+        m_writesWaitSince.reset();
+    } else if (!request.hasResponse() && request.begun >= m_writableAt && !m_writesWaitSince) {
+        m_writesWaitSince = request.begun;
     }
 }
 
@@ -499,6 +521,10 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
             source.seesStart && m_servedAt ? now - *m_servedAt : outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {
         present.service = Service::Unknown;
+    } else if (isRecent(m_servedAt) && source.seesStart && m_writesWaitSince
+               && m_servedAt > m_writesWaitSince) {
+        present.service = Service::Partly;
+        present.outage = now - *m_writesWaitSince;
     } else if (isRecent(m_servedAt)) {
         const bool queues = m_backlog && m_backlog->episode.impact.latency > outageTimeout();
         const bool hangs = !running.empty()

@@ -37,6 +37,7 @@ private:
         std::uint32_t longest = 0; ///< the request that has waited longest
     };
 
+    void trackWrites(const analysis::requests::Request&);
     void addToBacklog(EventId, const analysis::requests::Request&);
     void handleRequestEnd(const analysis::requests::Request&, std::optional<Episode> failure);
     void attributeRequest(Episode&, const analysis::requests::Request&,
@@ -66,6 +67,9 @@ private:
     std::map<EventId, KeyShare> m_keysAtFaults;
     std::optional<Instant> m_servedAt;
     std::optional<Instant> m_failedAt;
+    Instant m_writableAt{}; ///< when a write was last executed, or a fault last ended
+    /// The begin of the first write since then that has timed out.
+    std::optional<Instant> m_writesWaitSince;
     EventId m_untestedFault{}; ///< the latest fault, until a request that began after it succeeds
 };
 

@@ -334,6 +334,11 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog,
     if (const auto* seen = patternOfUnwatchedClients(present, about)) {
         lines.push_back(narrator.formatPattern(
             seen, {{"time", durationText(present.outage, about, vocabulary)}}));
+    } else if (present.service == Service::Partly && present.outage > Duration::zero()) {
+        // An outage in which some requests succeed is an outage of writes.
+        lines.push_back(
+            narrator.formatPattern("Reads succeed, but no write has succeeded for {time}.",
+                                   {{"time", durationText(present.outage, about, vocabulary)}}));
     } else if (present.service != Service::Unknown) {
         lines.push_back(narrator.formatPattern(
             present.service == Service::Idle         ? "No client is sending requests."

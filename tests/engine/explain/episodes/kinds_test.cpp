@@ -131,6 +131,27 @@ TEST(Episodes, ClientsCountAsServedOnlyByARequestThatBeganAfterTheFault)
     EXPECT_EQ(serviceAfter("isolate follower\nrun 100ms\n"), ClusterStatus::Availability::Served);
 }
 
+TEST(Episodes, AReadDoesNotShowThatWritesAreServed)
+{
+    const auto statusAfter = [](const std::string& mode, const std::string& lines) {
+        return ExplainedRun(
+                   fmt::format("cluster replication {}\nrun 1s\ncrash n2\nrun 1s\ncrash n3\n"
+                               "run 1s\nrequest put a 1\nuntil replied\n{}"
+                               "request get a\nuntil replied\n",
+                               mode, lines))
+            .story.status;
+    };
+    for (const auto* mode : {"acknowledge=sync", "acknowledge=semiSync", "strategy=chain"}) {
+        SCOPED_TRACE(mode);
+        const auto waiting = statusAfter(mode, "");
+        EXPECT_EQ(waiting.service, ClusterStatus::Availability::Partly);
+        EXPECT_GE(waiting.outage, std::chrono::seconds(5));
+        EXPECT_EQ(statusAfter(mode, "restart n2\nrun 2s\n").service,
+                  ClusterStatus::Availability::Served);
+    }
+    EXPECT_EQ(statusAfter("minCopies=1", "").service, ClusterStatus::Availability::Served);
+}
+
 TEST(Episodes, OverloadNeedsNoFault)
 {
     const ExplainedRun queued(

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/scenario/parser/reading/line_replacement.h"
+#include "engine/session/replay/act_targets.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/unfinished_faults.h"
 #include "engine/session/saving/saved_settings.h"
@@ -12,6 +13,25 @@
 #include <utility>
 
 namespace lightcone::session {
+namespace {
+
+/// Returns the branch's interventions, with names for the messages that its file has numbered.
+std::vector<scenario::parser::PlannedLine> interventionsByName(const SimulationView& view)
+{
+    auto interventions = *view.interventions;
+    std::unique_ptr<ScenarioRunner> run;
+    for (auto& each : interventions) {
+        auto* act = std::get_if<scenario::parser::Act>(&each.line.statement);
+        const auto event = each.line.when->event;
+        if (act != nullptr && needsMessageName(*act) && event.value < view.events) {
+            run = view.replayTo(event, std::move(run));
+            *act = withMessageName(*act, run->simulation());
+        }
+    }
+    return interventions;
+}
+
+} // namespace
 
 EventId SimulationView::replayTargetOf(EventId event) const
 {
@@ -204,7 +224,7 @@ std::unique_ptr<TracedSimulation> openedSimulation(const scenario::parser::PlanP
 
 std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView& view)
 {
-    auto interventions = *view.interventions;
+    auto interventions = interventionsByName(view);
     const EventId end(view.events);
     auto script = plan.scenario;
     for (auto i = view.scriptEnd ? view.scriptEnd->line : plan.lines.size(); i < plan.lines.size();

@@ -146,6 +146,7 @@ TEST_P(KeptSession, IsSavedAgainAsASessionOfToday)
         const auto text = sessionOf(*branch.simulation);
         EXPECT_EQ(readMetadata(text).release, trace::formats::currentRelease);
         EXPECT_EQ(migratedSession(text), text);
+        EXPECT_THAT(text, Not(testing::ContainsRegex("(pick|drop) #")));
         EXPECT_EQ(traceHash(*recordScenario(openedPlan(text)).value().trace),
                   traceHash(*branch.simulation->trace()));
         expectSameRunWithEditedNotes(text);

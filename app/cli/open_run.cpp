@@ -5,6 +5,7 @@
 #include "app/cli/long_work.h"
 #include "app/cli/memory_guard.h"
 #include "app/cli/run_options.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "engine/session/saving/late_clock.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -65,10 +66,13 @@ session::Recording recordingIn(std::string bytes, const std::string& name)
 session::Recording openTraceOrScenario(const std::string& path)
 {
     const ProgressLine shown(path);
-    return required(
-        path == standardInputPath && hasExtension(path, ".scenario")
-            ? session::recordScenario(required(session::loadPlan(path)), shown.progress())
-            : session::openRecording(path, shown.progress()));
+    auto recording = required(path == standardInputPath && hasExtension(path, ".scenario")
+                                  ? session::recordScenario(planOfFile(path), shown.progress())
+                                  : session::openRecording(path, shown.progress()));
+    if (recording.run) {
+        warnOfPlan(recording.run->plan());
+    }
+    return recording;
 }
 
 session::Recording joinLogs(const Arguments& paths, const Options& given)
@@ -132,7 +136,6 @@ session::Recording loadRunArgument(const Options& options)
         "file", "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
     auto recording = openAnyRun(file, options, overridesOf(options));
     warnOfFile(file, recording.damage);
-    warnOfFile(file, recording.run ? recording.run->plan().notice : "");
     return recording;
 }
 

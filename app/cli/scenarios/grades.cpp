@@ -2,11 +2,13 @@
 
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/csv.h"
 #include "engine/describe/printable.h"
 #include "engine/lessons/offer_checks.h"
 #include "engine/lessons/tasks/grading.h"
+#include "engine/session/saving/realign.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -278,6 +280,12 @@ int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& path
                                    ProgressLine(describe::printableLine(file)).progress())
                   : text.error()});
         const auto& grades = graded.back().grades;
+        if (const auto saved = grades
+                ? session::prepareStoredScenario(
+                      scenario::parser::parseScenario(*text, describe::printableLine(file)))
+                : grades.error()) {
+            warnOfPlan(**saved);
+        }
         status = std::max(status, statusOfGrades(grades));
         if (grades && !given.has("csv") && !given.has("json")) {
             std::cout << (isOne ? "" : describe::printableLine(file) + "\n");

@@ -2,6 +2,8 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "app/cli/scenarios/grades.h"
+#include "app/cli/scenarios/outcome.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "engine/language/plural.h"
 #include "engine/lessons/lesson_schedule.h"
 #include "engine/lessons/offer_checks.h"
@@ -162,7 +164,7 @@ int printLesson(const Arguments& arguments)
     if (const auto real = session::realLessonAt(file); real && !given.has("session")) {
         return tellRealLesson(*real, file, given, narration);
     }
-    const auto plan = required(session::loadPlan(file));
+    const auto plan = planOfFile(file);
     if (given.has("session") || !given.has("offers")) {
         warnOfTypos(*plan);
     }
@@ -185,7 +187,12 @@ int printLesson(const Arguments& arguments)
         std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text()
                   << '\n';
     }
-    return diagnostics.empty() ? exitSuccess : exitFailed;
+    const RunOutcome outcome{!diagnostics.empty(),
+                             undecidedExpectation(plan->scenario, recording.run->report())};
+    if (outcome.exitStatus() == exitUndecided) {
+        warnOfFile(file, "this run is undecided: " + outcome.undecided);
+    }
+    return outcome.exitStatus();
 }
 
 } // namespace lightcone::cli

@@ -175,7 +175,6 @@ int runOne(const Options& given, const std::string& file, const RunOptions& requ
     }
     const ProgressLine shown(file);
     const auto plan = planFor(given, file, requested.overrides, requested.length);
-    warnOfFile(file, plan->notice);
     warnOfTypos(*plan);
     const auto recording = required(session::recordScenario(plan, shown.progress()));
     if (requested.record) {

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fmt/format.h>
+#include <set>
 
 namespace lightcone::cli {
 namespace {
@@ -78,6 +79,21 @@ std::string scenarioTextFor(const std::string& word, const Overrides& overrides,
                   : text;
 }
 
+void warnOfPlan(const scenario::parser::Plan& plan)
+{
+    static std::set<std::pair<std::string, std::string>> printed;
+    if (printed.emplace(plan.scenario.file, plan.notice).second) {
+        warnOfFile(plan.scenario.file, plan.notice);
+    }
+}
+
+scenario::parser::PlanPtr planOfFile(const std::string& file, const Overrides& overrides)
+{
+    auto plan = required(session::loadPlan(file, overrides));
+    warnOfPlan(*plan);
+    return plan;
+}
+
 scenario::parser::PlanPtr planFor(const Options& given, const std::string& word,
                                   const Overrides& overrides, std::optional<Duration> length)
 {
@@ -86,6 +102,7 @@ scenario::parser::PlanPtr planFor(const Options& given, const std::string& word,
     if (!plan) {
         refuseScenario(given, word, plan.error(), overrides);
     }
+    warnOfPlan(**plan);
     return *plan;
 }
 

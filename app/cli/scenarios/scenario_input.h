@@ -24,6 +24,14 @@ bool namesProtocol(const std::string& word);
 std::string scenarioTextFor(const std::string& word, const Overrides&,
                             std::optional<Duration> length = {});
 
+/// Prints Plan::notice, unless this process has already printed it for the plan's file. The
+/// functions that load a scenario call this.
+void warnOfPlan(const scenario::parser::Plan&);
+
+/// Loads a scenario file.
+scenario::parser::PlanPtr planOfFile(const std::string& file, const Overrides& = {});
+
+/// Loads the scenario of a file or a protocol, and reports all errors of a file.
 scenario::parser::PlanPtr planFor(const Options&, const std::string& word, const Overrides&,
                                   std::optional<Duration> length = {});
 

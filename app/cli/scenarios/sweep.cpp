@@ -6,9 +6,10 @@
 #include "app/cli/numbers.h"
 #include "app/cli/run_options.h"
 #include "app/cli/scenarios/line_output.h"
+#include "app/cli/scenarios/outcome.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "engine/trace/duration_text.h"
 
-#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iostream>
@@ -40,11 +41,17 @@ SweepRequest sweepRequestOf(const Options& given, const scenario::parser::Plan& 
             columnsOf("while"), columnsOf("end")};
 }
 
-/// Returns "passed", or describes the first violated invariant or failed scenario line.
-std::string verdictOf(const SweepRow& row)
+RunOutcome outcomeOfRow(const scenario::parser::Plan& plan, const SweepRow& row)
+{
+    return {!row.failures.empty(), undecidedExpectation(plan.scenario, row.lines)};
+}
+
+/// Returns "passed" or "undecided", or describes the first violated invariant or failed scenario
+/// line.
+std::string verdictOf(const scenario::parser::Plan& plan, const SweepRow& row)
 {
     if (row.failures.empty()) {
-        return "passed";
+        return std::string(outcomeOfRow(plan, row).label());
     }
     const auto& first = row.failures.front();
     const auto more = row.failures.size() - 1;
@@ -82,15 +89,17 @@ void print(const scenario::parser::Plan& plan, const SweepRequest& requested,
         }
         cells.push_back(std::to_string(row.messages));
         cells.push_back(std::to_string(row.forcedWrites));
-        cells.push_back(verdictOf(row));
+        cells.push_back(verdictOf(plan, row));
         table.push_back(std::move(cells));
     }
     printTable(table);
     for (const auto& row : rows) {
+        const auto after = row.victim ? fmt::format(" after #{}", row.after.value) : "";
         for (const auto& failure : row.failures) {
-            std::cout << fmt::format("\nfailed{}: {}\n",
-                                     row.victim ? fmt::format(" after #{}", row.after.value) : "",
-                                     failure.sentence());
+            std::cout << fmt::format("\nfailed{}: {}\n", after, failure.sentence());
+        }
+        if (const auto outcome = outcomeOfRow(plan, row); outcome.exitStatus() == exitUndecided) {
+            std::cout << fmt::format("\nundecided{}: {}\n", after, outcome.undecided);
         }
     }
 }
@@ -118,6 +127,7 @@ boost::json::object toJson(const scenario::parser::Plan& plan, const SweepReques
             {"end", std::move(ends)},
             {"messages", row.messages},
             {"forcedWrites", row.forcedWrites},
+            {"undecided", outcomeOfRow(plan, row).undecided},
             {"failures", jsonOfFailures(row.failures)}});
     }
     return {{"scenario", plan.scenario.file},
@@ -157,7 +167,7 @@ int sweep(const Arguments& arguments)
     addSweepOptions(given);
     given.parse(arguments);
     const auto file = given.requireSingle("scenario", "expected one scenario file");
-    const auto plan = required(session::loadPlan(file, overridesOf(given)));
+    const auto plan = planOfFile(file, overridesOf(given));
     const auto requested = sweepRequestOf(given, *plan);
     const auto rows = required(session::sweep(plan, requested, ProgressLine(file).progress()));
     if (given.has("json")) {
@@ -165,9 +175,11 @@ int sweep(const Arguments& arguments)
     } else {
         print(*plan, requested, rows);
     }
-    const bool passed = std::all_of(rows.begin(), rows.end(),
-                                    [](const SweepRow& row) { return row.failures.empty(); });
-    return passed ? exitSuccess : exitFailed;
+    int status = exitSuccess;
+    for (const auto& row : rows) {
+        status = worseOf(status, outcomeOfRow(*plan, row).exitStatus());
+    }
+    return status;
 }
 
 } // namespace lightcone::cli

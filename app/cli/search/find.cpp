@@ -4,6 +4,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/numbers.h"
 #include "app/cli/run_options.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "app/cli/search/find_merge.h"
 #include "app/cli/search/find_programs.h"
 #include "engine/core/output_file.h"
@@ -327,7 +328,7 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
     const auto overrides = overridesOf(given);
     const bool isRecorded = hasExtension(file, ".lightcone") || file.ends_with(".flight");
     if (!given.has("shrink") || !isRecorded) {
-        return {required(session::loadPlan(file, overrides)), {}};
+        return {planOfFile(file, overrides), {}};
     }
     if (!overrides.empty()) {
         refuse("is a trace: --set and --seed apply only to scenarios", file);
@@ -338,6 +339,9 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
     const auto parsed = scenario::parser::parseScenario(
         session::migratedScenarioOf(recording.trace->about()), file);
     const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
+    if (plan) {
+        warnOfPlan(**plan);
+    }
     return SearchedRun{plan ? *plan : nullptr, recording.trace};
 }
 

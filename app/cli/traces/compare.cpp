@@ -14,6 +14,7 @@
 #include "engine/explain/compare/run_comparison.h"
 #include "engine/language/plural.h"
 #include "engine/trace/duration_text.h"
+#include "engine/trace/formats/stored_settings.h"
 #include "engine/trace/formats/text/event_text_formatter.h"
 
 #include <cmath>
@@ -352,7 +353,12 @@ ComparedRun openSide(const Options& given, const std::string& file, const std::s
     }
     std::ranges::copy(settingsOf(given, side), std::back_inserter(overrides));
     std::ranges::copy(given.list(side), std::back_inserter(shown));
-    return {file, withCorrectedClocks(openAnyRun(file, given, overrides), given), shown};
+    auto recording = withCorrectedClocks(openAnyRun(file, given, overrides), given);
+    std::erase_if(shown, [&](const std::string& setting) {
+        return trace::formats::isRetiredSetting(recording.trace->about().card.id,
+                                                setting.substr(0, setting.find('=')));
+    });
+    return {file, std::move(recording), shown};
 }
 
 void printComparison(const ComparedRun& left, const ComparedRun& right, const Options& given,

@@ -275,6 +275,7 @@ private:
             row.endValues.push_back(gauge.holds(column, simulation.run()));
         }
         row.failures = simulation.run().failures();
+        row.lines = simulation.run().report();
         count(*simulation.trace(), row);
         return gauge.problem() ? Result<void>(*gauge.problem()) : Result<void>();
     }

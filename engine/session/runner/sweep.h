@@ -47,6 +47,7 @@ struct SweepRow
     std::uint64_t messages = 0;
     std::uint64_t forcedWrites = 0;
     std::vector<analysis::checkers::Verdict> failures{};
+    std::vector<scenario::interpreter::LineReport> lines{};
 };
 
 /// Runs the scenario once without a crash, and then once for each crash point: each step of the

@@ -48,6 +48,21 @@ TEST_F(ExitStatus, AnExpectationThatStopCutsShortOrSkipsIsUndecided)
     EXPECT_EQ(printed().at(0).at("passed"), true);
 }
 
+TEST_F(ExitStatus, ALessonAndASweepAreUndecidedLikeTheirRun)
+{
+    EXPECT_EQ(statusOf("lesson", leaderless + "stop\n"), 3);
+    EXPECT_EQ(statusOf("lesson", leaderless), 1);
+    EXPECT_EQ(statusOf("lesson", "cluster raft\nrun 1s\nstop\n"), 0);
+    const std::string transfer = "cluster two_phase_commit\nrequest transfer a b 1\n";
+    const std::string sweep = "sweep --crash coordinator";
+    EXPECT_EQ(
+        statusOf(sweep, transfer + "expect eventually count(up) == 77 within 50s\nrun 1s\nstop\n"),
+        3);
+    EXPECT_NE(printed().at("runs").at(0).at("undecided"), "");
+    EXPECT_EQ(statusOf(sweep, transfer + "run 1s\nstop\n"), 0);
+    EXPECT_EQ(printed().at("runs").at(0).at("undecided"), "");
+}
+
 TEST_F(ExitStatus, AFailureOutranksAnUndecidedRun)
 {
     put("failed.scenario", leaderless);

@@ -254,11 +254,9 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         ask("get paid");
         ask("put b 1");
         EXPECT_GE(found(EpisodeType::MissedWrite), 1);
-        const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
         EXPECT_EQ(
             session::linearizabilityOf(run->trace(), run->world().last(), 100'000).verdict.status(),
-            hasSiblings ? analysis::checkers::VerdictStatus::NotChecked
-                        : analysis::checkers::VerdictStatus::Suspect);
+            analysis::checkers::VerdictStatus::Suspect);
         if (!check.empty()) {
             EXPECT_THAT(broken(), Contains(check));
         }

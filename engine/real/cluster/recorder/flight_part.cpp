@@ -92,6 +92,13 @@ Result<FlightPart> FlightPart::open(const std::filesystem::path& path)
     }
     part.m_head = std::move(*head);
     part.m_begin = offsetAfter(*block);
+    auto end = part.m_begin;
+    while (const auto next = part.blockAt(end)) {
+        end = offsetAfter(*next);
+    }
+    if (end < part.m_bytes.size()) {
+        part.m_damagedAt = end;
+    }
     return part;
 }
 

@@ -110,17 +110,18 @@ private:
     std::vector<Section> m_sections;
 };
 
-/// Returns true if the events differ at most in the wording of their texts.
+/// Returns true if the events show the same step of the protocol. Ignores what only describes an
+/// event, such as the text of a note or who injected a fault, because releases differ in that.
 bool haveSameFacts(const trace::Event& a, const trace::Event& b)
 {
     const auto factsOf = [](const trace::Event& event) {
         Bytes payload;
-        if (event.payload && event.kind != trace::Kind::Note && event.kind != trace::Kind::Gap
-            && event.kind != trace::Kind::Violation) {
+        const bool isEffect = event.kind == trace::Kind::Send || event.kind == trace::Kind::Write;
+        if (isEffect && event.payload) {
             event.payload->encode(payload);
         }
-        return std::tuple(event.kind, event.at, event.node, event.peer, event.cause, event.detail,
-                          event.request, std::move(payload));
+        return std::tuple(event.kind, event.at, event.node, event.peer, event.cause, event.request,
+                          isEffect ? event.detail : 0, std::move(payload));
     };
     return factsOf(a) == factsOf(b);
 }
@@ -199,10 +200,13 @@ session::Recording completeFlight(const scenario::parser::PlanPtr& plan, FlightP
     if (listed > 0) {
         losses.push_back(fmt::format("the effects of the inputs after event {}", lastStep.value));
     }
-    recording.damage = losses.empty()
-        ? damageOfPart(part, *trace)
-        : fmt::format("the file lacks {}, and this build cannot repeat the nodes' steps there",
-                      fmt::join(losses, " and "));
+    recording.damage = damageOfPart(part, *trace);
+    if (!losses.empty()) {
+        recording.damage =
+            fmt::format("{} lacks {}, and this build cannot repeat the nodes' steps there",
+                        recording.damage ? *recording.damage + "; the file also" : "the file",
+                        fmt::join(losses, " and "));
+    }
     return recording;
 }
 

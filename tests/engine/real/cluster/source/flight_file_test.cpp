@@ -14,6 +14,7 @@
 #include <gmock/gmock.h>
 
 #include <cstdlib>
+#include <fstream>
 #include <sstream>
 
 namespace lightcone::session {
@@ -399,6 +400,17 @@ TEST_F(LargeFlight, HasItsStatesOnceSoThatDamageThereCostsAllOfThem)
     EXPECT_FALSE(opened.states);
 }
 
+TEST_F(FlightOfAnotherBuild, NamesItsTruncationAlsoIfNoStepIsRepeated)
+{
+    fly("raft nodes=3");
+    record.reset();
+    const auto path = rewrite(forgetProtocol, 12);
+    const auto size = std::filesystem::file_size(path);
+    std::ofstream(path, std::ios::app) << "LCb";
+    EXPECT_THAT(openRecording(path).value().damage.value(),
+                HasSubstr(fmt::format("byte {},", size)));
+}
+
 TEST_F(FlightOfAnotherBuild, IsPrivate)
 {
     fly("raft nodes=3");
@@ -518,6 +530,22 @@ TEST_F(ReleasedFlight, Of02IsRepeatedFromItsInputs)
     EXPECT_EQ(opened.trace->size(), 990U);
     EXPECT_EQ(lastStepOf(*opened.trace), EventId(990));
     EXPECT_EQ(opened.trace->about().parameters.find("catchUpWindow")->asUInt(), 0U);
+}
+
+// The run has faults, whose events release 0.3 described in less detail.
+TEST_F(ReleasedFlight, Of03IsRepeatedBeyondItsFaultsAfterATruncation)
+{
+    const auto file = keptFile("0.3", "traces/raft-flight.flight");
+    const auto whole = open(file);
+    const auto opened = open(BytesView(file).substr(0, file.size() * 7 / 10));
+    const EventId last(opened.trace->size());
+    EXPECT_EQ(lastStepOf(*opened.trace), last);
+    EXPECT_GT(last.value, 10'000U);
+    expectBeginningOf(*whole.trace, *opened.trace);
+    const auto state = opened.states->at(last);
+    ASSERT_NE(state.node(NodeId(2)), nullptr);
+    EXPECT_TRUE(*state.node(NodeId(2))->state.find("round")
+                == *whole.states->at(last).node(NodeId(2))->state.find("round"));
 }
 
 // The file has all 758 events, but states only up to event 404.

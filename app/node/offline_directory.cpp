@@ -92,8 +92,8 @@ OfflineDirectory readUndamaged(const RepairOptions& repair)
         refuse(repair.settings.directory + " is not writable: run this command as the node's user");
     }
     if (offline.cannotFollow()) {
-        refuse(fmt::format("{} is incompatible with {}: restore the previous value",
-                           repair.settings.directory, offline.changes.front().text));
+        refuse(fmt::format("{} is incompatible with {}: {}", repair.settings.directory,
+                           offline.changes.front().text, offline.changes.front().remedy()));
     }
     return offline;
 }

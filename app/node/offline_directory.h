@@ -23,7 +23,7 @@ struct OfflineDirectory
     real::cluster::FolderMembers configured;
     std::optional<real::cluster::FolderMembers> before; ///< those of the directory, if they differ
     real::cluster::FolderParameters parameters; ///< as configured
-    std::vector<node::Reconfiguration> changes; ///< see harmfulChanges()
+    std::vector<real::cluster::ParameterChange> changes; ///< see harmfulChanges()
     bool removed = false;
     std::unique_ptr<node::Node> node;
 

@@ -133,7 +133,9 @@ void printRepairChoices(const RepairOptions& repair, const OfflineDirectory& off
         }
     }
     if (isUsable && !offline.before && !offline.changes.empty()) {
-        offer("restore the previous parameters in the configuration, then run",
+        offer(offline.changes.front().isRetired
+                  ? "with the release that wrote the data, run"
+                  : "restore the previous parameters in the configuration, then run",
               commandFor(repair, ""));
         if (!offline.cannotFollow()) {
             offer("to continue with the configured parameters", commandFor(repair, "reconfigure"));

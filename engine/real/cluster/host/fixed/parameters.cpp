@@ -33,12 +33,11 @@ std::string parameterText(const node::FixedParameter& fixed)
     return printable(fixed.part + (fixed.part.empty() ? "'" : " in '") + fixed.name + "'");
 }
 
-std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol& protocol,
-                                                  const node::Disk& disk,
-                                                  const FolderParameters& before,
-                                                  const FolderParameters& now)
+std::vector<ParameterChange> harmfulChanges(const node::Protocol& protocol, const node::Disk& disk,
+                                            const FolderParameters& before,
+                                            const FolderParameters& now)
 {
-    std::vector<node::Reconfiguration> changes;
+    std::vector<ParameterChange> changes;
     for (const auto& old : before.fixed) {
         const auto found = std::ranges::find_if(now.fixed, [&](const auto& each) {
             return each.part == old.part && each.name == old.name;
@@ -49,15 +48,16 @@ std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol& protocol
                       : requested != nullptr && requested->value == old.value) {
             continue;
         }
-        auto change = node::rescueOf(protocol).reconfiguration(old, requested, disk);
+        ParameterChange change{node::rescueOf(protocol).reconfiguration(old, requested, disk),
+                               isRetired};
         if (change.kind != node::Reconfiguration::Kind::Works) {
-            change.text = fmt::format(
-                "a change of {} from \"{}\" to {}, because {}{}", parameterText(old),
-                printable(old.value),
-                requested != nullptr ? '"' + printable(requested->value) + '"' : "nothing",
-                change.text,
-                isRetired ? " (run the previous release for that, which still has this parameter)"
-                          : "");
+            const auto target =
+                requested != nullptr ? '"' + printable(requested->value) + '"' : "nothing";
+            change.text = isRetired
+                ? fmt::format("this release, which has no {}={}, because {}", printable(old.name),
+                              printable(old.value), change.text)
+                : fmt::format("a change of {} from \"{}\" to {}, because {}", parameterText(old),
+                              printable(old.value), target, change.text);
             changes.push_back(std::move(change));
         }
     }
@@ -98,11 +98,12 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
     if (changes.empty() || footing->value_or(FolderFooting{}).footing == node::Footing::Blank) {
         return saveParameters(files, directory, requested);
     }
-    return fail(fmt::format(
-        "{} is incompatible with {}: restore the previous value{}", directory, changes.front().text,
-        changes.front().kind == node::Reconfiguration::Kind::Loses
-            ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
-            : "; only a new cluster can use the new value"));
+    const auto& worst = changes.front();
+    const auto* otherwise = worst.kind == node::Reconfiguration::Kind::Loses
+        ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
+        : "; only a new cluster can use the new value";
+    return fail(fmt::format("{} is incompatible with {}: {}{}", directory, worst.text,
+                            worst.remedy(), worst.isRetired ? "" : otherwise));
 }
 
 } // namespace lightcone::real::cluster

@@ -173,6 +173,9 @@ int refusersWithCountsOnce(const std::string& scenario, const std::string& value
         const bool starts =
             checkParameters(files, "data", *plan->protocol, *plan->setup, *sight.disk).has_value();
         EXPECT_TRUE(storedParameters(files, "data").value().fixed == (starts ? today : old).fixed);
+        for (const auto& change : harmfulChanges(*plan->protocol, *sight.disk, old, today)) {
+            EXPECT_TRUE(change.isRetired && !starts);
+        }
         refusers += starts ? 0 : 1;
     }
     return refusers;

@@ -142,8 +142,9 @@ std::vector<std::string> SymptomLog::update(std::vector<Symptom> found, bool any
     }
     for (const auto& each : found) {
         const auto reported = sameSymptomIn(m_present, each);
+        // That a member is not polled follows from the addresses, and needs no second poll.
         const bool isNews = reported == m_present.end()
-            ? has(m_previous, each)
+            ? has(m_previous, each) || each.name == notPolledSymptom
             : reported->level != each.level || (renewsTexts && reported->text != each.text);
         if (isNews && &each == &*sameSymptomIn(found, each)) {
             note({each});

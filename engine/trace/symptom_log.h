@@ -18,6 +18,7 @@ constexpr const char* disconnectedSymptom = "disconnected";
 constexpr const char* leaderlessSymptom = "leaderless";
 constexpr const char* asideSymptom = "aside";
 constexpr const char* injectedSymptom = "injected";
+constexpr const char* notPolledSymptom = "notPolled"; ///< its text is only the advice
 
 /// How long it takes to report a lost connection: the connection times out after 8 s without data,
 /// and then two polls must confirm the loss.

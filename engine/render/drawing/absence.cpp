@@ -5,6 +5,22 @@
 
 namespace lightcone::render {
 
+namespace {
+
+/// Returns the event of the node's newest lane change, or an empty event if there is none.
+trace::Event lastLaneEvent(const trace::Trace* trace, NodeId node, EventId now)
+{
+    for (auto count = trace != nullptr ? trace->lanes().firstIndexAfter(now) : 0; count > 0;
+         --count) {
+        if (const auto& change = trace->lanes()[count - 1]; change.node == node && change.event) {
+            return (*trace)[change.event];
+        }
+    }
+    return {};
+}
+
+} // namespace
+
 DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& begin,
                               const Vocabulary& vocabulary)
 {
@@ -34,13 +50,7 @@ DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& b
 DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Trace* trace, NodeId node,
                               EventId now, const Vocabulary& vocabulary)
 {
-    for (auto count = trace != nullptr ? trace->lanes().firstIndexAfter(now) : 0; count > 0;
-         --count) {
-        if (const auto& change = trace->lanes()[count - 1]; change.node == node && change.event) {
-            return downNodeLabels(about, (*trace)[change.event], vocabulary);
-        }
-    }
-    return downNodeLabels(about, {}, vocabulary);
+    return downNodeLabels(about, lastLaneEvent(trace, node, now), vocabulary);
 }
 
 std::string unstartedLabel(const trace::RunInfo& about, const trace::Trace* trace, NodeId node,
@@ -48,6 +58,9 @@ std::string unstartedLabel(const trace::RunInfo& about, const trace::Trace* trac
 {
     if (trace != nullptr && trace::isRemoved(*trace, node, now)) {
         return vocabulary.translate("removed");
+    }
+    if (trace::isUnpolledGap(lastLaneEvent(trace, node, now))) {
+        return vocabulary.translate("not polled");
     }
     return trace::capabilitiesOf(about).seesStart ? vocabulary.notStarted
                                                   : vocabulary.translate("not observed");

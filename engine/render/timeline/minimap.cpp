@@ -1,6 +1,7 @@
 #include "engine/render/timeline/minimap.h"
 
 #include "engine/render/drawing/fitting.h"
+#include "engine/trace/silence.h"
 
 #include <algorithm>
 #include <cmath>
@@ -18,7 +19,8 @@ bool beginsTrouble(const analysis::requests::FaultList& faults, EventId id,
                    const trace::Event& event)
 {
     const auto* occurrence = faults.findOccurrence(id);
-    return event.kind == trace::Kind::Violation || event.kind == trace::Kind::Gap
+    return event.kind == trace::Kind::Violation
+        || (event.kind == trace::Kind::Gap && !trace::isUnpolledGap(event))
         || (occurrence != nullptr && occurrence->start == id);
 }
 

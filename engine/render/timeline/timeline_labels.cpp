@@ -6,6 +6,7 @@
 #include "engine/render/drawing/sentence.h"
 #include "engine/render/timeline/timeline_frame.h"
 #include "engine/trace/node_conditions.h"
+#include "engine/trace/silence.h"
 
 #include <algorithm>
 
@@ -30,7 +31,8 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
     case Kind::Cut:
         return {IconKind::Cut, ColorRole::Bad, 7};
     case Kind::Gap:
-        return {IconKind::Gap, ColorRole::Bad, 7};
+        return trace::isUnpolledGap(event) ? LandmarkStyle{IconKind::Gap, ColorRole::Muted, 3}
+                                           : LandmarkStyle{IconKind::Gap, ColorRole::Bad, 7};
     case Kind::Restart:
         return {IconKind::Restart, ColorRole::Good, 6};
     case Kind::Heal:
@@ -130,7 +132,8 @@ std::string landmarkLabel(const trace::RunInfo& about, const trace::Event& event
     case Kind::Link:
         return vocabulary.translate("network") + ": " + trace::conditionText(event);
     case Kind::Gap:
-        return vocabulary.translate("events are missing");
+        return vocabulary.translate(trace::isUnpolledGap(event) ? "not polled"
+                                                                : "events are missing");
     case Kind::Violation:
         return event.tag < about.card.invariants.size()
             ? fillPlaceholders(vocabulary.translate("violated: {}"),

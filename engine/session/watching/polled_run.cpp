@@ -127,7 +127,7 @@ void PolledRun::addPoll(const PollSample& poll)
     trace::Event event{{}, timeOf(poll.at), node};
     if (poll.state.exists() || !poll.whyNoResponse.empty()) {
         event.kind = poll.state.exists() ? trace::Kind::Timer : trace::Kind::Gap;
-        storeState(EventId(last().value + 1), node, poll.state);
+        storeState(EventId(last().value + 1), poll);
         if (std::exchange(m_hasLinks, !poll.links.empty()) || m_hasLinks) {
             m_log->recordNetwork(EventId(last().value + 1), poll.links, {});
         }
@@ -159,9 +159,15 @@ void PolledRun::addMember(const node::Member& member)
 
 /// Stores a node's state for an event. Call this before the event is published, so that readers
 /// find the state.
-void PolledRun::storeState(EventId event, NodeId node, const describe::Value& state)
+void PolledRun::storeState(EventId event, const PollSample& poll)
 {
-    const auto life = state.exists() ? trace::Life::Up : trace::Life::Crashed;
+    const auto node = poll.member.id;
+    const auto& state = poll.state;
+    // Nothing is known about a member that is not polled, so it does not count as down.
+    const bool isPolled = !poll.whyNoResponse.ends_with(trace::noAddressReason);
+    const auto life = state.exists() ? trace::Life::Up
+        : isPolled                   ? trace::Life::Crashed
+                                     : trace::Life::NotStarted;
     const auto before = std::exchange(m_lives[node], life);
     Bytes bytes;
     if (state.exists()) {
@@ -175,8 +181,10 @@ void PolledRun::storeState(EventId event, NodeId node, const describe::Value& st
             m_lanes.recordLifeChange(event, node, trace::Kind::Restart);
         }
         m_lanes.recordStep(event, node, field(m_lanes.roleField()), field(m_lanes.epochField()));
-    } else {
+    } else if (isPolled) {
         m_lanes.recordLifeChange(event, node, trace::Kind::Crash);
+    } else {
+        m_lanes.recordRemoval(event, node);
     }
     if (life != before) {
         m_log->recordLife(event, node, life);

@@ -69,7 +69,7 @@ public:
 
 private:
     EventId record(trace::Event, std::string text = {});
-    void storeState(EventId, NodeId, const describe::Value& state);
+    void storeState(EventId, const PollSample&);
 
     void renewStates(trace::TimeOfDay began, Instant origin);
 

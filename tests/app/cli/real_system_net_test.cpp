@@ -98,7 +98,8 @@ TEST_F(RealSystemCli, AStaleReadFailsTheRunUnlessTheScenarioExpectsIt)
         << read("out") << read("err");
     EXPECT_EQ(statusOf("n1", "", ""), 0) << read("out");
     EXPECT_EQ(statusOf("n1", "", "expect broken\n"), 1) << read("out");
-    EXPECT_EQ(statusOf("n1", "", "expect eventually count(up) == 0\nstop\n"), 3) << read("out");
+    EXPECT_EQ(statusOf("n1", "", "expect eventually count(up) == 0 within 50s\nstop\n"), 3)
+        << read("out");
 }
 
 TEST_F(RealSystemCli, TakesValkeyWhereRedisIsMissing)

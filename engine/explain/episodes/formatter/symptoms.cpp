@@ -11,8 +11,12 @@ namespace {
 
 using trace::Symptom;
 
-const char* patternOfLevel(Symptom::Level level)
+const char* patternOfSymptom(const Symptom& symptom)
 {
+    if (symptom.name == trace::notPolledSymptom) {
+        return "{text}"; // An episode of its own already says that the member is not polled.
+    }
+    const auto level = symptom.level;
     return level == Symptom::Level::Alarm  ? "Alarm: {text}"
         : level == Symptom::Level::Warning ? "Warning: {text}"
                                            : "Not monitored: {text}";
@@ -66,7 +70,7 @@ EpisodeText EpisodeFormatter::formatSymptoms() const
     const auto level = all.front().level;
     const auto* pattern = isOver ? "Resolved: {text}"
         : isUnseen               ? "No longer observed: {text}"
-                                 : patternOfLevel(level);
+                                 : patternOfSymptom(all.front());
     EpisodeText episodeText{{},
                             {},
                             isOver                                               ? Tone::Good
@@ -104,8 +108,7 @@ std::vector<std::string> EpisodeFormatter::activeSymptomLines(const ClusterStatu
         constexpr std::size_t longText = 80;
         for (const auto& text :
              textsOf({rest.begin(), others}, first.text.size() > longText ? 1 : 3)) {
-            lines.push_back(
-                asSentence(formatPattern(patternOfLevel(first.level), {{"text", text}})));
+            lines.push_back(asSentence(formatPattern(patternOfSymptom(first), {{"text", text}})));
         }
         rest.erase(rest.begin(), others);
     }

@@ -542,8 +542,8 @@ std::vector<trace::Symptom> Discovery::symptoms() const
             all.push_back(
                 {trace::unreachedSymptom, name, "", name + " is not reached: " + known.why});
         } else if (!known.responds && !known.left && m_plan.findsMembers) {
-            all.push_back({"notPolled", name, "",
-                           fmt::format("{}; to poll it with your password, add {} to the addresses",
+            all.push_back({trace::notPolledSymptom, name, "",
+                           fmt::format("To poll {} with your password, add {} to the addresses",
                                        name, known.firstReport.address.text()),
                            trace::Symptom::Level::Unwatched});
         }

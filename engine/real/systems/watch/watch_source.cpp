@@ -84,6 +84,10 @@ public:
     {
         m_record.addPoll({.at = realTime(), .notes = {readOnlyReason}});
         m_discovery->startReporting([this](const PollResult& sighting) { see(sighting); });
+        // The other symptoms wait until the members have had time to respond.
+        auto found = m_discovery->symptoms();
+        std::erase_if(found, [](const auto& each) { return each.name != trace::notPolledSymptom; });
+        recordSymptoms(std::move(found));
         m_record.doBackgroundWork(userActivity());
     }
 
@@ -181,6 +185,11 @@ private:
                                  trace::Symptom::Level::Unwatched});
             }
         }
+        recordSymptoms(std::move(found));
+    }
+
+    void recordSymptoms(std::vector<trace::Symptom> found)
+    {
         for (const auto& note :
              m_symptoms.update(std::move(found), m_discovery->anyResponds(), realTime())) {
             m_record.addPoll({.at = realTime(), .notes = {note}});

@@ -53,6 +53,17 @@ TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
               "Now: n1 leads. n2 and n3 are not polled.\n");
 }
 
+TEST(EpisodeSources, TheAdviceForAMemberThatIsNotPolledComesAtOnceAndRepeatsNothing)
+{
+    WrittenRun run(trace::watchedOrigin);
+    run.report(0s, 1, true, 4);
+    run.fallSilent(0s, 2, trace::noAddressReason);
+    run.find(0s, {{trace::notPolledSymptom, "n2", "", "Add it", trace::Symptom::Level::Unwatched}},
+             1);
+    EXPECT_THAT(run.narration(), HasSubstr("0.0 s Add it\n"));
+    EXPECT_THAT(run.narration(), Not(HasSubstr(": Add it")));
+}
+
 TEST(EpisodeSources, AWatchWithoutALeaderNamesTheAddressesThatDoNotAnswer)
 {
     WrittenRun run(trace::watchedOrigin);

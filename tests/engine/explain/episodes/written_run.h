@@ -43,8 +43,9 @@ public:
 
     void fallSilent(Duration at, std::uint32_t node, std::string_view why = "refused")
     {
-        trace->lanes().append({add(at, trace::Kind::Gap, node, trace::pollGapText(why)),
-                               NodeId(node), trace::Life::Crashed});
+        trace->lanes().append(
+            {add(at, trace::Kind::Gap, node, trace::pollGapText(why)), NodeId(node),
+             why == trace::noAddressReason ? trace::Life::NotStarted : trace::Life::Crashed});
     }
 
     void begin()

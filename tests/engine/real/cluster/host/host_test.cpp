@@ -326,10 +326,12 @@ TEST_F(HostTest, ForwardsEveryKindOfAnswer)
     EXPECT_THAT(answers->heard[0], HasSubstr("done"));
     EXPECT_THAT(answers->heard[1], HasSubstr("redirected"));
     EXPECT_THAT(answers->heard[2], HasSubstr("refused"));
+    // The reply waits for the write, and its client goes meanwhile.
+    ask("write a; reply to nobody");
     answers = std::make_shared<Answers>();
-    ask("reply to nobody");
-    answers.reset();
-    ask("reply to nobody either");
+    ask("write b; reply fine", 1);
+    ASSERT_TRUE(until([&] { return !answers->heard.empty(); }));
+    EXPECT_THAT(answers->heard, ElementsAre(HasSubstr("fine")));
 }
 
 TEST_F(HostTest, RejectsInvalidMessagesAndRequests)

@@ -5,6 +5,7 @@
 #include "engine/session/watching/poll_recorder.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/origins.h"
+#include "engine/trace/silence.h"
 #include "tests/engine/real/systems/watch/foreign.h"
 
 #include <gmock/gmock.h>
@@ -107,6 +108,23 @@ protected:
     bool needed = false;
     std::uint64_t maxBytes = 0;
 };
+
+TEST_F(PolledForLong, AMemberThatIsNotPolledIsNotDown)
+{
+    PolledRun run(about, began, Instant{});
+    const auto& member = about.members[1];
+    const auto lives = [&] {
+        const auto& lanes = run.trace()->lanes();
+        return std::pair(lanes[lanes.size() - 1].life,
+                         run.states()->at(run.last()).node(member.id)->life);
+    };
+    run.addPoll({Instant(1s), member, {}, trace::pollGapText(trace::noAddressReason)});
+    EXPECT_EQ(lives(), std::pair(trace::Life::NotStarted, trace::Life::NotStarted));
+    run.addPoll({Instant(2s), member, describe::toValue(State{})});
+    EXPECT_EQ(lives(), std::pair(trace::Life::Up, trace::Life::Up));
+    run.addPoll({Instant(3s), member, {}, trace::pollGapText("refused")});
+    EXPECT_EQ(lives(), std::pair(trace::Life::Crashed, trace::Life::Crashed));
+}
 
 TEST_F(PolledForLong, TheMemoryIsBoundedAndTheTimeOfDayGoesOn)
 {

@@ -1,8 +1,10 @@
 #include "engine/session/saving/realign.h"
 
 #include "engine/session/saving/realigner.h"
+#include "engine/session/saving/saved_branches.h"
 #include "engine/session/saving/saved_settings.h"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 
@@ -38,6 +40,21 @@ PlanPtr withDifference(const scenario::parser::Plan& plan, const std::string& ea
     return result;
 }
 
+/// Returns the saved session with `moved` in place of its current branch. The other branches stay
+/// as they were saved, and move when they are opened.
+std::string withCurrentBranch(std::string_view session, std::string moved,
+                              const Realigner& realigner)
+{
+    auto branches = readBranches(session, {});
+    if (!branches || branches->size() == 1) {
+        return moved;
+    }
+    auto& current = *std::ranges::find(*branches, true, &SavedBranch::current);
+    current.scenario = std::move(moved);
+    current.forkedAt = realigner.eventLike(current.forkedAt);
+    return sessionText(*branches);
+}
+
 Result<PlanPtr> withMovedInterventions(const PlanPtr& plan, const SessionMetadata& marks,
                                        EventId* savedEvent)
 {
@@ -58,8 +75,9 @@ Result<PlanPtr> withMovedInterventions(const PlanPtr& plan, const SessionMetadat
     for (const auto& each : *realigner.simulation().run().interventions()) {
         text += toText(each.line) + "\n";
     }
-    auto parsed = scenario::parser::parseScenario(withMetadata(text, realigner.movedMetadata()),
-                                                  plan->scenario.file);
+    text = withCurrentBranch(plan->scenario.text, withMetadata(text, realigner.movedMetadata()),
+                             realigner);
+    auto parsed = scenario::parser::parseScenario(text, plan->scenario.file);
     const auto moved =
         parsed ? preparePlan(std::move(*parsed), {}, std::array{plan->protocol}) : parsed.error();
     if (!moved) {

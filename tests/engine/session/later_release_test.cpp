@@ -314,6 +314,23 @@ TEST(OldSession, GivesOneNoticeForAllBranches)
     }
 }
 
+TEST(OldSession, KeepsItsBranchesWhenItsActionsMove)
+{
+    const auto text =
+        boost::replace_first_copy(keptSession("0.7_raft_stepped"), "seed=1", "seed=2");
+    const auto plan = openedPlan(text);
+    ASSERT_TRUE(plan->difference);
+    const auto saved = readBranches(text, {}).value();
+    const auto kept = restoreBranches(plan->about.scenario, {}).value();
+    ASSERT_GT(saved.size(), 1U);
+    ASSERT_EQ(kept.size(), saved.size());
+    for (std::size_t i = 0; i < saved.size(); ++i) {
+        EXPECT_EQ(kept[i].saved.name, saved[i].name);
+        EXPECT_EQ(kept[i].plan->interventions.size(),
+                  openedPlan(saved[i].scenario)->interventions.size());
+    }
+}
+
 TEST(OldSession, LosesItsRetiredSettingsWhenSavedAgain)
 {
     const auto text =

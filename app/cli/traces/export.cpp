@@ -14,6 +14,7 @@
 #include "engine/language/plural.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
+#include "engine/scenario/parser/stored_scenario.h"
 #include "engine/session/saving/saved_settings.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/trace/file_access.h"
@@ -302,10 +303,16 @@ void limitToTimes(trace::formats::ExportRange& excerpt, const Options& given)
     }
 }
 
-void writeScenario(std::ostream& out, const std::string& text, const Options& given)
+void writeScenario(std::ostream& out, std::string text, const Options& given)
 {
     if (text.empty()) {
         refuse("--to scenario: expected a run that was made from a scenario");
+    }
+    if (auto parsed = scenario::parser::parseScenario(text)) {
+        if (const auto notice = dropRetiredSettings(parsed->cluster); !notice.empty()) {
+            given.warn(notice);
+            text = textOf(*parsed, true);
+        }
     }
     // A saved session repeats its opening comments in its other branches. So --no-solutions also
     // removes those branches.

@@ -249,6 +249,7 @@ Result<void> addLine(ExperimentDesign& design, const std::string& line)
     try {
         read->lines.front().source.segments = {{0, noLocation}};
         readDesignLine(read->lines.front(), design);
+        dropRetiredSettings(design);
         return {};
     } catch (const Error& error) {
         return fail(error.message);

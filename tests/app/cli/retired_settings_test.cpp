@@ -41,6 +41,15 @@ TEST_F(RetiredSettingNotice, ComesOnceFromEachSubcommand)
     EXPECT_EQ(noticesOf("lesson " + at("new.scenario") + " --session " + at("old.scenario")), 1U);
 }
 
+TEST_F(RetiredSettingNotice, ComesFromAnOptionThatVariesTheSetting)
+{
+    put("new.scenario", "cluster raft nodes=3\nload rate=20/s\nrun 1s\n");
+    const auto outcome = cli("experiment " + at("new.scenario")
+                             + " --vary release=0.4,0.5 --vary nodes=3,5 --seeds 2");
+    EXPECT_NE(outcome.status, 2) << outcome.err;
+    EXPECT_THAT(outcome.out, testing::HasSubstr("ignored: release"));
+}
+
 TEST_F(RetiredSettingNotice, ReplacesTheLabelOfAComparedSide)
 {
     put("new.scenario", "cluster raft nodes=3" + lines);

@@ -19,8 +19,11 @@ TEST(Provenance, TheTitleOfProgramsHasNoArgumentButAScript)
 {
     EXPECT_EQ(trace::programTitle("python3 /home/ann/node.py secret"), "python3 node.py");
     EXPECT_EQ(trace::programTitle("python3 node.py"), "python3 node.py");
-    for (const auto* command : {"server", "server secret", "server -psecret.js", "server a=b.sh",
-                                "server db://me:secret@host.pl", "server \"secret.py b\""}) {
+    EXPECT_EQ(trace::programTitle("/usr/bin/python3.11 node.py"), "/usr/bin/python3.11 node.py");
+    EXPECT_EQ(trace::programTitle("node --password=secret.js"), "node");
+    for (const auto* command :
+         {"server", "server secret", "server secret.js", "server -psecret.js", "server a=b.sh",
+          "server db://me:secret@host.pl", "server \"secret.py b\""}) {
         EXPECT_EQ(trace::programTitle(command), "server") << command;
     }
 }

@@ -198,7 +198,7 @@ node::Card Partitioning::card()
          "Stores shards, serves those that it owns, and hands them over when the map service "
          "orders a move."},
     };
-    card.behaviour = 9;
+    card.behaviour = 10;
     card.layout = node::Layout::Tiers;
     card.variables = {
         {"strategy", "strategy", "messages"},

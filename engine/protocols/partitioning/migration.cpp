@@ -5,7 +5,6 @@
 #include "engine/protocols/partitioning/storage_node.h"
 
 #include <algorithm>
-#include <bit>
 #include <utility>
 
 namespace lightcone::protocols::partitioning {
@@ -14,10 +13,6 @@ namespace {
 /// The max number of catch-up rounds. If writes arrive faster than they can be copied, the shard is
 /// frozen and handed over after these rounds.
 constexpr std::uint32_t maxCatchUpRounds = 4;
-
-/// If the target has responded to no probe, the piece itself is resent after this many probes, and
-/// again after 64, 128 and so on.
-constexpr std::uint64_t probesBeforeRepeat = 32;
 
 /// Estimates the size of the current piece.
 std::size_t pieceBytes(const Outgoing& going, const Shard& shard)
@@ -166,17 +161,11 @@ void Migration::resendPiece(ShardId id, Out& out)
     const auto going = m_outgoing.find(id);
     if (going != m_outgoing.end()
         && pieceBytes(going->second, m_holdings.shards.at(id)) > kv::Feed::little) {
-        auto& probes = m_probes[id];
-        const auto unanswered = ++probes.sent - probes.beforeAnswer;
-        if (probes.areAnswered || unanswered < probesBeforeRepeat
-            || !std::has_single_bit(unanswered)) {
-            out.applies("probesTarget", id);
-            out.send(going->second.to,
-                     Copy{.number = going->second.number, .shard = id, .piece = probes.sent});
-            out.arm(Timer::Resend, parameters().retry, id);
-            return;
-        }
-        probes.beforePiece = probes.sent;
+        out.applies("probesTarget", id);
+        out.send(going->second.to,
+                 Copy{.number = going->second.number, .shard = id, .piece = ++m_probes[id].sent});
+        out.arm(Timer::Resend, parameters().retry, id);
+        return;
     }
     out.applies("repeatsPiece", id);
     sendPiece(id, out);
@@ -187,7 +176,6 @@ void Migration::resendPiece(ShardId id, Out& out)
 void Migration::onProbeResponse(const Copied& answer, Out& out)
 {
     auto& probes = m_probes[answer.shard];
-    probes.areAnswered = true;
     out.applies("hearsProbe");
     if (probes.beforePiece < answer.piece && answer.piece <= probes.sent) {
         probes.beforePiece = probes.sent;
@@ -291,7 +279,7 @@ void Migration::onMessage(const Moment&, NodeId from, const Copied& answer, Out&
         onProbeResponse(answer, out);
     } else if (fits && going.phase != Phase::HandingOver) {
         if (const auto probes = m_probes.find(answer.shard); probes != m_probes.end()) {
-            probes->second.beforePiece = probes->second.beforeAnswer = probes->second.sent;
+            probes->second.beforePiece = probes->second.sent;
         }
         out.applies("sendsNextPiece");
         ++going.piece;

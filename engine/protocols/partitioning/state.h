@@ -132,11 +132,8 @@ struct Probes
     std::uint64_t sent = 0;
     /// The value of `sent` when the piece was last sent or acknowledged.
     std::uint64_t beforePiece = 0;
-    /// The value of `sent` at the target's last acknowledgement of a piece.
-    std::uint64_t beforeAnswer = 0;
-    bool areAnswered = false;
 };
-BOOST_DESCRIBE_STRUCT(Probes, (), (sent, beforePiece, beforeAnswer, areAnswered))
+BOOST_DESCRIBE_STRUCT(Probes, (), (sent, beforePiece))
 
 /// The recent requests for one shard.
 struct Asked

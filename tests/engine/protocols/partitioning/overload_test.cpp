@@ -94,19 +94,17 @@ TEST(NarrowMoves, ManyAnsweredProbesRepeatAPieceOnce)
     EXPECT_EQ(pieces, 1U);
 }
 
-TEST(NarrowMoves, ATargetWhoseResponsesAreLostGetsThePieceRarely)
+TEST(NarrowMoves, ATargetGetsThePieceAgainOnlyAfterItHasResponded)
 {
     auto source = sendingLargePiece();
     Process target(second, twoRanges());
-    std::vector<int> confirmed;
-    for (int i = 1; i <= 130; ++i) {
+    for (int i = 1; i <= 130; ++i) { // The target's responses are lost.
         source.fire(Timer::Resend, 1);
         target.receive(first, source.sentTo<Copy>(second).value());
-        if (target.sentTo<Copied>(first).value().attempt != 0) {
-            confirmed.push_back(i);
-        }
     }
-    EXPECT_THAT(confirmed, testing::ElementsAre(32, 64, 128));
+    EXPECT_TRUE(target.disk().holdings.incoming.empty());
+    source.receive(second, target.sentTo<Copied>(first).value());
+    target.receive(first, source.sentTo<Copy>(second).value());
     EXPECT_EQ(target.disk().holdings.incoming.at(1).entries.size(), 1U);
 }
 

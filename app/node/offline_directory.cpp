@@ -93,7 +93,7 @@ OfflineDirectory readUndamaged(const RepairOptions& repair)
     }
     if (offline.cannotFollow()) {
         refuse(fmt::format("{} is incompatible with {}: {}", repair.settings.directory,
-                           offline.changes.front().text, offline.changes.front().remedy()));
+                           offline.changes.front().text, offline.changes.front().advice()));
     }
     return offline;
 }

@@ -172,13 +172,13 @@ analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace,
     gathered.readEvents(world.last());
     const auto history = gathered.history();
     const auto unknown = keysOfOtherRequests(*trace, world.last());
-    const auto judgedAfter = lastUnkeptReplacement(*trace, world);
+    const auto checkedAfter = lastUnkeptReplacement(*trace, world);
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {
         if (write.action == analysis::history::Action::Read || !write.value || write.missed
             || write.ending != analysis::history::OperationStatus::Ok || unknown.contains(write.key)
-            || write.request < judgedAfter) {
+            || write.request < checkedAfter) {
             continue;
         }
         ++examined;

@@ -103,7 +103,7 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
         ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
         : "; only a new cluster can use the new value";
     return fail(fmt::format("{} is incompatible with {}: {}{}", directory, worst.text,
-                            worst.remedy(), worst.isRetired ? "" : otherwise));
+                            worst.advice(), worst.isRetired ? "" : otherwise));
 }
 
 } // namespace lightcone::real::cluster

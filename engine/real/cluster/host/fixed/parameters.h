@@ -20,7 +20,7 @@ struct ParameterChange : node::Reconfiguration
     bool isRetired = false; ///< true if this build lacks the parameter
 
     /// Returns what the operator must do to avoid the change.
-    [[nodiscard]] std::string_view remedy() const
+    [[nodiscard]] std::string_view advice() const
     {
         return isRetired ? "first finish that with the release that wrote the data, then upgrade"
                          : "restore the previous value";

@@ -21,7 +21,24 @@ struct RuleRow
     const char* told;
     const char* when = "";
     std::string_view mistakes{}; ///< names of injected bugs, separated by spaces
+    Rank rank = Rank::Notable;
+    Decision decision = Decision::Usual;
 };
+
+/// Ranks a row as routine. A row without a rank is notable.
+consteval RuleRow routine(RuleRow row)
+{
+    row.rank = Rank::Routine;
+    return row;
+}
+
+/// Ranks a row as decisive: `decisive(Decision::Loss, {"discards", …})`.
+consteval RuleRow decisive(Decision decision, RuleRow row)
+{
+    row.rank = Rank::Decisive;
+    row.decision = decision;
+    return row;
+}
 
 enum class Shown : std::uint8_t { Open, Folded };
 
@@ -50,6 +67,8 @@ struct MeaningRow
         auto& rules = pictures.algorithm.back().rules;
         for (const auto& row : group.rules) {
             rules.push_back({row.name, row.text, row.purpose, row.source, row.told, row.when});
+            rules.back().rank = row.rank;
+            rules.back().decision = row.decision;
             for (std::size_t begin = 0; begin < row.mistakes.size();) {
                 const auto end = std::min(row.mistakes.find(' ', begin), row.mistakes.size());
                 rules.back().mistakes.emplace_back(row.mistakes.substr(begin, end - begin));

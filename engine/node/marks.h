@@ -54,6 +54,7 @@ enum class MarkKind : std::uint8_t {
     CountsReply,
     WinsRound,
     AbandonsRound,
+    DiscountsReply,
 };
 
 constexpr bool isAboutRound(MarkKind kind)
@@ -248,6 +249,15 @@ public:
     {
         if (isMarking()) {
             m_sink->add({MarkKind::CountsReply, round, {}, {}, {&peer, 1}});
+        }
+    }
+
+    /// Marks that the voter does not count until the next countsReply(), for example because its
+    /// disk was replaced. Pass this node if its own vote waits for its disk.
+    void discountsReply(Subject round, NodeId voter)
+    {
+        if (isMarking()) {
+            m_sink->add({MarkKind::DiscountsReply, round, {}, {}, {&voter, 1}});
         }
     }
 

@@ -139,13 +139,34 @@ struct RoundCard
     /// The round's name above the lanes: "RequestVote, term {1}". The placeholders are the number
     /// {1}, paths that start with "message", and the round's {entry}.
     std::string title;
-    /// Says how many voters have replied, {1}, of how many, {2}: "{1} of {2} votes".
+    /// Says briefly how many voters count, {1}, of how many, {2}: "{1} of {2} votes".
     std::string tally;
     std::string entries{}; ///< the path of a request's entries, if each entry has its own round
     std::string when{}; ///< a condition on the parameters; the first matching row wins
     /// True if a mark also applies to all open rounds with a lower number, as in a log.
     bool isCumulative = false;
     bool endsWithRole = false; ///< true if a node that changes its role abandons the round
+    /// Says what the round's owner has heard while the round is open, {1}, and its quorum, {2}:
+    /// "{node} has {1} of the {2} votes it needs". If the text is empty, the round counts replies.
+    std::string needs{};
+    /// Explains a round that its owner has won, in which {peers} are the voters that counted:
+    /// "{peers} promise". The placeholders of `needs` work too.
+    std::string won{};
+};
+
+/// How much a rule matters to a reader. The highest rule that a step applies names the step.
+enum class Rank : std::uint8_t {
+    Routine, ///< bookkeeping, such as answering a heartbeat
+    Notable, ///< progress towards a decision, such as a vote
+    Decisive, ///< an outcome: elected, committed, overwritten, aborted
+};
+
+/// Classifies the outcome of a decisive rule. Under load, only outcomes other than Usual are
+/// listed.
+enum class Decision : std::uint8_t {
+    Usual, ///< a healthy cluster under load decides this all the time, such as a commit
+    Unusual, ///< such as a new leader, or a transaction in doubt
+    Loss, ///< data is discarded; a step with several decisive rules names a loss first
 };
 
 /// One rule of the algorithm. The protocol calls Marker::applies() with the rule's name wherever
@@ -159,10 +180,12 @@ struct RuleCard
     /// The narration of a step that applies the rule, in the present tense. The first sentence
     /// becomes the step's title. The placeholders are {node}, {from} (the sender or the client),
     /// the mark's values {1}, {2} and {3}, and paths that start with "message" (which also covers a
-    /// request), "before", "after" or "parameters".
+    /// request), "before", "after" or "parameters". resources/manual/reference/marks.md has more.
     std::string told;
     std::string when{}; ///< a condition on the parameters
     std::vector<std::string> mistakes{}; ///< the injected bugs that break the rule
+    Rank rank = Rank::Notable; ///< all rules of a folded group are routine, whatever their rank
+    Decision decision = Decision::Usual; ///< only for Rank::Decisive
 };
 
 struct RuleGroupCard
@@ -223,11 +246,11 @@ struct Pictures
     /// The protocol's parser for the `plan` text of its board "steps". The parser must accept any
     /// text. Trace files do not store this.
     StepPlans (*parseStepPlans)(const std::string& text) = nullptr;
-    /// The names of votes, decisions and similar steps in the message diagram. `name` is a rule's
-    /// name, `when` a condition on the parameters, and `words` a short template like
-    /// RuleCard::told: {"grantsVote", "", "votes {from}"}. The template may also contain the log
-    /// {entry} that the step changed, and paths that start with "write". A step gets the first row
-    /// whose rule it applies and whose values are all known.
+    /// The rules' short texts, for the boxes of the message diagram. `name` is a rule's name,
+    /// `when` a condition on the parameters, and `words` a short template like RuleCard::told:
+    /// {"grantsVote", "", "votes {from}"}. The template may also contain the log {entry} that the
+    /// step changed, and paths that start with "write". A rule gets the first of its rows whose
+    /// values are all known.
     std::vector<WordsCard> milestones{};
     /// The requests that menus offer first. `name` is a request's name, `when` a condition on the
     /// parameters, and `words` the request as in a scenario: {"propose", "mode=single", "propose

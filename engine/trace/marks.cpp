@@ -170,7 +170,7 @@ bool MarkLog::decode(BytesView bytes)
         }
         entry.step += static_cast<std::uint32_t>(after);
         // Skip a mark of a kind that a newer build has added.
-        if (kind <= static_cast<std::uint8_t>(node::MarkKind::AbandonsRound)) {
+        if (kind <= static_cast<std::uint8_t>(node::MarkKind::DiscountsReply)) {
             entry.kind = static_cast<node::MarkKind>(kind);
             entry.peers = numberOf(peers);
             push(entry);

@@ -132,7 +132,8 @@ void DesktopApp::makeWindow()
         if (m_window->isPresenting()) {
             return; // A presentation already uses the largest size that fits.
         }
-        const auto next = m_magnifier.nearestFactor(requestedScale() + steps * UiScaler::step);
+        const auto next = m_magnifier.nearestFactor(requestedScale() + steps * UiScaler::step,
+                                                    *m_window->screen());
         m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
         applyScale();
     });
@@ -146,9 +147,10 @@ void DesktopApp::makeWindow()
 
 double DesktopApp::requestedScale() const
 {
+    const auto& screen = m_window ? *m_window->screen() : *QGuiApplication::primaryScreen();
     return m_window && m_window->isPresenting()
-        ? m_magnifier.presentationFactor()
-        : m_magnifier.nearestFactor(m_portal.textScale() * m_settings.textScale());
+        ? m_magnifier.presentationFactor(screen)
+        : m_magnifier.nearestFactor(m_portal.textScale() * m_settings.textScale(), screen);
 }
 
 void DesktopApp::applyScale()

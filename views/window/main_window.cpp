@@ -96,17 +96,17 @@ void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
     m_cluster = old.m_cluster;
     m_commands->files().restoreFrom(old.m_commands->files());
     restoreGeometry(m_shared.settings.geometry());
-    if (isRescaled) {
-        keepOnScreen(*this);
+    if (isRescaled || presents) {
+        keepOnScreen(*this, *old.screen());
     }
     logs().restoreFrom(old.logs());
     m_stage->restoreFrom(*old.m_stage);
     m_panels->filter().setQuery(old.m_panels->filter().query());
     showTitle();
     m_commands->refresh();
-    if (presents && isRescaled) {
+    if (presents && (isRescaled || old.m_isEnlargedToPresent)) {
         m_isEnlargedToPresent = true;
-        setGeometry(screen()->geometry()); // in case no window manager makes it full screen
+        setGeometry(old.screen()->geometry()); // in case no window manager makes it full screen
     }
     setPresenting(presents);
     show();

@@ -70,7 +70,8 @@ TEST_F(OnADesktop, ReadsTheFontsOfGnomeAndKde)
 TEST(Magnifier, EnlargesNewWindowsAsFarAsTheScreenAllows)
 {
     UiScaler magnifier;
-    EXPECT_EQ(magnifier.nearestFactor(2), 1) << "the screen of tests is only 800 pixels wide";
+    EXPECT_EQ(magnifier.nearestFactor(2, *QGuiApplication::primaryScreen()), 1)
+        << "the screen of tests is only 800 pixels wide";
     magnifier.setFactor(1.5);
     QWidget widget;
     widget.show();
@@ -83,7 +84,7 @@ TEST(Magnifier, KeepsAnEnlargedWindowOnTheScreen)
     widget.setGeometry(100, 100, 600, 400);
     UiScaler magnifier;
     magnifier.setFactor(1.5);
-    keepOnScreen(widget);
+    keepOnScreen(widget, *widget.screen());
     EXPECT_TRUE(QRect(0, 0, 534, 534).contains(widget.geometry()));
     EXPECT_EQ(widget.height(), 400);
 }

@@ -1,6 +1,5 @@
 #include "views/window/parts/ui_scaler.h"
 
-#include <QGuiApplication>
 #include <QScreen>
 
 #include <algorithm>
@@ -25,29 +24,28 @@ auto globalFactorSetter()
 
 /// Returns the largest scale factor at which the screen still measures at least `minSize`. The
 /// factor is a multiple of the step, and at least 1.
-double maxFactorFor(QSizeF minSize, double currentFactor)
+double maxFactorFor(const QScreen& screen, QSizeF minSize, double currentFactor)
 {
-    const auto* screen = QGuiApplication::primaryScreen();
-    if (screen == nullptr || globalFactorSetter() == nullptr) {
+    if (globalFactorSetter() == nullptr) {
         return currentFactor;
     }
     // Add one pixel, because Qt has rounded the screen size.
-    const auto room = QSizeF(screen->size() + QSize(1, 1)) * currentFactor;
+    const auto room = QSizeF(screen.size() + QSize(1, 1)) * currentFactor;
     const auto max = std::min(room.width() / minSize.width(), room.height() / minSize.height());
     return std::max(1.0, std::floor(max / UiScaler::step) * UiScaler::step);
 }
 
 } // namespace
 
-double UiScaler::nearestFactor(double requested) const
+double UiScaler::nearestFactor(double requested, const QScreen& screen) const
 {
     return std::clamp(std::round(requested / step) * step, 1.0,
-                      maxFactorFor(minScreenSize, m_factor));
+                      maxFactorFor(screen, minScreenSize, m_factor));
 }
 
-double UiScaler::presentationFactor() const
+double UiScaler::presentationFactor(const QScreen& screen) const
 {
-    return maxFactorFor(minPresentationSize, m_factor);
+    return maxFactorFor(screen, minPresentationSize, m_factor);
 }
 
 void UiScaler::setFactor(double factor)

@@ -1,5 +1,7 @@
 #pragma once
 
+class QScreen;
+
 namespace lightcone::window {
 
 /// Enlarges all windows, so that pictures and distances grow with their text.
@@ -17,10 +19,10 @@ public:
 
     /// Returns the factor nearest to `requested` that is a multiple of `step`, is at least 1, and
     /// leaves the window enough space on the screen.
-    [[nodiscard]] double nearestFactor(double requested) const;
+    [[nodiscard]] double nearestFactor(double requested, const QScreen& screen) const;
 
     /// Returns the largest factor that leaves the screen enough space for a presentation.
-    [[nodiscard]] double presentationFactor() const;
+    [[nodiscard]] double presentationFactor(const QScreen& screen) const;
 
     /// Existing windows must be recreated afterwards.
     void setFactor(double factor);

@@ -26,19 +26,23 @@ inline void applyInitialGeometry(QWidget& window, const QByteArray& remembered)
     window.restoreGeometry(remembered);
 }
 
-/// Moves and shrinks the window so that it stays on the screen, for example after its text has
-/// grown.
-inline void keepOnScreen(QWidget& window)
+/// Moves and shrinks the window so that it lies on the screen, for example after its text has
+/// grown. A geometry that was saved at another scale does not say on which screen the window was.
+inline void keepOnScreen(QWidget& window, QScreen& screen)
 {
-    const auto room = window.screen()->availableGeometry();
-    const auto title = window.style()->pixelMetric(QStyle::PM_TitleBarHeight);
-    if (window.isMaximized() || room.contains(window.geometry())) {
+    const auto room = screen.availableGeometry();
+    const bool isOnScreen = window.screen() == &screen;
+    if (isOnScreen && (window.isMaximized() || room.contains(window.geometry()))) {
         return;
     }
+    const auto states = window.windowState();
+    const auto title = window.style()->pixelMetric(QStyle::PM_TitleBarHeight);
     const auto inner = room.adjusted(0, title, 0, 0);
     QRect place({}, window.size().boundedTo(inner.size()));
     place.moveCenter(inner.center());
+    window.setScreen(&screen);
     window.setGeometry(place);
+    window.setWindowState(states); // setGeometry() ends the maximised state
 }
 
 } // namespace lightcone::window

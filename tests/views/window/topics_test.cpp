@@ -96,7 +96,11 @@ TEST_F(Topics, EachTermOfTheTextbooksFindsItsLessonFirst)
                 EXPECT_TRUE(item.core || common::run::searchRank(term, titled, {}) > 0)
                     << file << " is no core lesson, and its title lacks the term";
                 palette.setFilterText(term);
-                EXPECT_EQ(palette.at(0).text, item.title) << "Ctrl+K finds the same";
+                int row = 0;
+                while (row + 1 < palette.rowCount() && !palette.at(row).rank) {
+                    ++row; // commands come before lessons
+                }
+                EXPECT_EQ(palette.at(row).text, item.title) << "Ctrl+K finds the same";
             }
         }
     }

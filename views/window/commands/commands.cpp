@@ -1,5 +1,6 @@
 #include "views/window/commands/commands.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/lesson_search.h"
 #include "views/common/theme/text.h"
@@ -195,7 +196,7 @@ QStringList WindowCommands::synonymsOf(const QString& id)
                                            {"compare", tr("diff")},
                                            {"find", tr("fuzz, model checking, counterexample")},
                                            {"shrink", tr("minimise, reduce")},
-                                           {"filter", tr("search, grep")},
+                                           {"filter", tr("search, filter, grep")},
                                            {"present", tr("lecture, projector, slides")},
                                            {"copyFigure", tr("screenshot, image")},
                                            {"copyLink", tr("share, URL")},
@@ -279,9 +280,37 @@ void WindowCommands::addEntriesOfRun(std::vector<PaletteCommand>& commands)
     }
 }
 
+/// Returns the typed text if it is a fault or a request that the run accepts. If the text lacks
+/// only a node, returns a line for each node that completes it.
+std::vector<PaletteCommand> WindowCommands::typedEntries(const QString& typed)
+{
+    const auto& run = m_shared.run;
+    const auto* verb = faults::actions::findVerb(typed.section(u' ', 0, 0).toStdString());
+    if (m_suspended || !run.acceptsActs() || verb == nullptr || !typed.contains(u' ')
+        || verb->role == faults::actions::VerbRole::Control) {
+        return {};
+    }
+    const auto group =
+        verb->role == faults::actions::VerbRole::Traffic ? tr("Requests") : tr("Faults");
+    std::vector<PaletteCommand> commands;
+    const auto addIfAccepted = [&](const QString& line) {
+        if (!run.whyCannotAct(line.toStdString(), EventId(run.eventCount()))) {
+            commands.push_back({line, group, {}, [this, line] { m_faults->act(line); }});
+        }
+    };
+    addIfAccepted(typed);
+    if (commands.empty()) {
+        for (const auto& member : run.trace()->about().members) {
+            addIfAccepted(typed + u' ' + q(member.name));
+        }
+    }
+    return commands;
+}
+
 void WindowCommands::showPalette()
 {
-    new CommandPalette(m_shared.theme, paletteEntries(), &m_window);
+    new CommandPalette(m_shared.theme, paletteEntries(),
+                       std::bind_front(&WindowCommands::typedEntries, this), &m_window);
 }
 
 } // namespace lightcone::window

@@ -60,6 +60,7 @@ private:
     void addSourceCommands();
     void addRunCommands();
     [[nodiscard]] static QStringList synonymsOf(const QString& id);
+    [[nodiscard]] std::vector<PaletteCommand> typedEntries(const QString& typed);
     void addEntriesOfRun(std::vector<PaletteCommand>& commands);
     void showReadOnlyReason(const QString& why);
     void showNoticeUntilChange(const QString& sentence);

@@ -73,16 +73,27 @@ private:
     const common::theme::Theme& m_theme;
 };
 
-/// The kinds of match, ordered from best to worst.
+/// The kinds of match, in the order of the list.
 enum class MatchRank : std::uint8_t {
     WholeName,
-    Topic,
     PartOfName,
     Synonym,
+    LettersOfCommand,
     Lesson,
-    Letters,
+    LettersOfLesson,
     Mention
 };
+
+/// Returns true if each typed word begins a word of the command's name or of its synonyms.
+bool hasAllWords(const QString& typed, const PaletteCommand& command)
+{
+    const auto words = (command.text + u' ' + command.synonyms.join(u' ')).split(u' ');
+    return std::ranges::all_of(typed.split(u' ', Qt::SkipEmptyParts), [&](const QString& start) {
+        return std::ranges::any_of(words, [&](const QString& word) {
+            return word.startsWith(start, Qt::CaseInsensitive);
+        });
+    });
+}
 
 /// Returns the sort key of the command for the typed text, or nullopt if it does not match. A
 /// smaller key is a better match.
@@ -90,31 +101,23 @@ std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed,
                                                  const PaletteCommand& command)
 {
     if (const int rank = command.rank ? command.rank(typed) : 0; rank > 0) {
-        return std::pair(rank >= lessons::exactRank          ? MatchRank::Topic
-                             : rank >= lessons::relevantRank ? MatchRank::Lesson
-                                                             : MatchRank::Mention,
+        return std::pair(rank >= lessons::relevantRank ? MatchRank::Lesson : MatchRank::Mention,
                          -rank);
     }
     auto score = fuzzyScore(typed, command.text);
     if (!score) {
         score = fuzzyScore(typed, command.group + QLatin1Char(' ') + command.text);
     }
-    const bool isSynonym =
-        typed.size() > 1 && std::ranges::any_of(command.synonyms, [&](const QString& each) {
-            return each.startsWith(typed, Qt::CaseInsensitive);
-        });
-    if (isSynonym && !command.text.contains(typed, Qt::CaseInsensitive)) {
-        return std::pair(MatchRank::Synonym, 0);
-    }
-    if (!score) {
+    const auto name = QString(command.text).remove(u'…');
+    const auto match = command.rank                       ? MatchRank::LettersOfLesson
+        : name.compare(typed, Qt::CaseInsensitive) == 0   ? MatchRank::WholeName
+        : name.contains(typed, Qt::CaseInsensitive)       ? MatchRank::PartOfName
+        : typed.size() > 1 && hasAllWords(typed, command) ? MatchRank::Synonym
+                                                          : MatchRank::LettersOfCommand;
+    if (!score && match > MatchRank::Synonym) {
         return std::nullopt;
     }
-    const auto name = QString(command.text).remove(u'…');
-    const auto match = command.rank                     ? MatchRank::Letters
-        : name.compare(typed, Qt::CaseInsensitive) == 0 ? MatchRank::WholeName
-        : name.contains(typed, Qt::CaseInsensitive)     ? MatchRank::PartOfName
-                                                        : MatchRank::Letters;
-    return std::pair(match, -*score);
+    return std::pair(match, -score.value_or(0));
 }
 
 } // namespace
@@ -155,9 +158,9 @@ std::optional<int> fuzzyScore(const QString& typed, const QString& text)
     return score * 8 - static_cast<int>(std::min<qsizetype>(text.size(), 64) / 4);
 }
 
-CommandModel::CommandModel(std::vector<PaletteCommand> commands, QObject* parent)
-    : QAbstractListModel(parent)
-    , m_commands(std::move(commands))
+CommandModel::CommandModel(std::vector<PaletteCommand> commands, TypedCommands typedCommands)
+    : m_commands(std::move(commands))
+    , m_typedCommands(std::move(typedCommands))
 {
     setFilterText({});
 }
@@ -165,23 +168,30 @@ CommandModel::CommandModel(std::vector<PaletteCommand> commands, QObject* parent
 void CommandModel::setFilterText(const QString& typed)
 {
     beginResetModel();
+    m_shown = m_typedCommands ? m_typedCommands(typed.simplified()) : std::vector<PaletteCommand>();
     std::vector<std::pair<std::pair<MatchRank, int>, std::size_t>> found;
     for (std::size_t i = 0; i < m_commands.size(); ++i) {
-        if (const auto match = matchOf(typed.trimmed(), m_commands[i])) {
+        const auto match = matchOf(typed.trimmed(), m_commands[i]);
+        if (match && !std::ranges::contains(m_shown, m_commands[i].text, &PaletteCommand::text)) {
             found.emplace_back(*match, i);
         }
     }
+    // A command that has only the letters of a lesson's topic, far apart, is not what was meant.
+    const auto rankOf = [](const auto& each) { return each.first.first; };
+    if (std::ranges::contains(found, MatchRank::Lesson, rankOf)) {
+        std::erase_if(
+            found, [&](const auto& each) { return rankOf(each) == MatchRank::LettersOfCommand; });
+    }
     std::ranges::sort(found);
-    m_shown.clear();
     for (const auto& each : found) {
-        m_shown.push_back(each.second);
+        m_shown.push_back(m_commands[each.second]);
     }
     endResetModel();
 }
 
 const PaletteCommand& CommandModel::at(int row) const
 {
-    return m_commands[m_shown[static_cast<std::size_t>(row)]];
+    return m_shown[static_cast<std::size_t>(row)];
 }
 
 int CommandModel::rowCount(const QModelIndex& parent) const
@@ -208,11 +218,12 @@ QVariant CommandModel::data(const QModelIndex& index, int role) const
 }
 
 CommandPalette::CommandPalette(const common::theme::Theme& theme,
-                               std::vector<PaletteCommand> commands, QWidget* parent)
+                               std::vector<PaletteCommand> commands, TypedCommands typedCommands,
+                               QWidget* parent)
     : QWidget(parent)
     , m_previousFocus(parent->focusWidget())
     , m_panel(new QFrame(this))
-    , m_model(std::move(commands))
+    , m_model(std::move(commands), std::move(typedCommands))
     , m_field(new QLineEdit(m_panel))
     , m_list(new QListView(m_panel))
 {

@@ -27,10 +27,14 @@ struct PaletteCommand
     QStringList synonyms{}; ///< other names that find the command
 };
 
+/// Returns the commands that the typed text itself spells, such as the line `cut n2 n5`.
+using TypedCommands = std::function<std::vector<PaletteCommand>(const QString& typed)>;
+
 /// Returns how well the typed letters match a text, in order and with gaps, or nullopt if they do
 /// not match. Beginnings of words and consecutive letters score higher.
 std::optional<int> fuzzyScore(const QString& typed, const QString& text);
 
+/// The entries that match a text: first the typed commands, then other commands, then lessons.
 class CommandModel final : public QAbstractListModel
 {
     Q_OBJECT
@@ -38,7 +42,7 @@ class CommandModel final : public QAbstractListModel
 public:
     enum Role { GroupRole = Qt::UserRole, KeysRole };
 
-    explicit CommandModel(std::vector<PaletteCommand> commands, QObject* parent = nullptr);
+    explicit CommandModel(std::vector<PaletteCommand> commands, TypedCommands typedCommands = {});
 
     void setFilterText(const QString& typed);
     [[nodiscard]] const PaletteCommand& at(int row) const;
@@ -48,7 +52,8 @@ public:
 
 private:
     std::vector<PaletteCommand> m_commands;
-    std::vector<std::size_t> m_shown;
+    TypedCommands m_typedCommands;
+    std::vector<PaletteCommand> m_shown;
 };
 
 /// Finds any command of the window from a few letters. The palette covers its parent instead of
@@ -60,7 +65,7 @@ class CommandPalette final : public QWidget
 
 public:
     CommandPalette(const common::theme::Theme& theme, std::vector<PaletteCommand> commands,
-                   QWidget* parent);
+                   TypedCommands typedCommands, QWidget* parent);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -57,6 +57,29 @@ LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo
         update(clusterRect().adjusted(-2, -2, 2, 2));
     });
     connect(this, &QAbstractButton::clicked, this, &LessonPathCard::startAnimation);
+    if (m_path.hasCluster) {
+        addRunButton();
+    }
+}
+
+void LessonPathCard::addRunButton()
+{
+    m_run = new QPushButton(tr("Run"), this);
+    m_run->setObjectName(QStringLiteral("run_") + m_path.id);
+    m_run->setAccessibleName(tr("Run a cluster: %1").arg(m_path.title));
+    m_run->setToolTip(
+        tr("Starts a cluster with traffic, in which you can crash nodes and cut links"));
+    m_run->setProperty("onCard", true);
+    m_run->setAutoDefault(true); // so that Enter presses the button
+    connect(m_run, &QPushButton::clicked, this, &LessonPathCard::runRequested);
+}
+
+void LessonPathCard::resizeEvent(QResizeEvent* /*event*/)
+{
+    if (m_run != nullptr) {
+        constexpr QSize size(46, 26);
+        m_run->setGeometry({QPoint(width() - Space::small - size.width(), Space::small), size});
+    }
 }
 
 void LessonPathCard::startAnimation()
@@ -83,7 +106,8 @@ void LessonPathCard::showEvent(QShowEvent* event)
 
 QRect LessonPathCard::clusterRect() const
 {
-    return {Space::medium, Space::medium, 100, height() - 2 * Space::medium - 88};
+    const int room = (m_run != nullptr ? m_run->x() : width()) - Space::medium - Space::tight;
+    return {Space::medium, Space::medium, std::min(100, room), height() - 2 * Space::medium - 88};
 }
 
 std::optional<double> LessonPathCard::titleSize() const

@@ -4,6 +4,7 @@
 #include "views/pages/start/lesson_path_info.h"
 
 #include <QAbstractButton>
+#include <QPushButton>
 #include <QTimer>
 
 #include <optional>
@@ -11,7 +12,8 @@
 namespace lightcone::pages::start {
 
 /// A learning path on the start page: a picture of its cluster, its name, and the user's progress.
-/// When the card is selected or hovered, messages briefly cross the picture.
+/// When the card is selected or hovered, messages briefly cross the picture. A protocol's card
+/// has a button that runs a cluster.
 class LessonPathCard final : public QAbstractButton
 {
     Q_OBJECT
@@ -29,12 +31,17 @@ public:
     /// truncated.
     [[nodiscard]] std::optional<double> titleSize() const;
 
+signals:
+    void runRequested();
+
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void enterEvent(QEnterEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
+    void addRunButton();
     void startAnimation();
     [[nodiscard]] QRect clusterRect() const;
     void paintBanner(QPainter& painter) const;
@@ -43,6 +50,7 @@ private:
 
     const common::theme::Theme& m_theme;
     LessonPathInfo m_path;
+    QPushButton* m_run = nullptr;
     QTimer m_frames; ///< runs while the messages are animated
     int m_frame = 0;
 };

@@ -41,6 +41,7 @@ struct LessonPathInfo
     QString id{}; ///< the same in all languages
     bool holdsExperiments = false; ///< true if the lessons are experiments, in any order
     bool holdsPuzzles = false; ///< true if the lessons are puzzles, which count once solved
+    bool hasCluster = false; ///< true if `id` names a protocol, of which a cluster can be run
 
     /// Returns the index of the first unfinished lesson, or the number of lessons if all are
     /// finished.

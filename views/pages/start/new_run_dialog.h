@@ -120,6 +120,7 @@ public:
     [[nodiscard]] Duration startUp() const { return currentProtocol().startUp; }
 
     void selectProtocol(const QString& protocol);
+    void selectTraffic() { m_traffic->setChecked(true); }
     void showAllSettings(bool all);
     void restoreSettings(const NewRunSettings& remembered);
     /// Returns the restored settings, updated with the current choices.

@@ -259,6 +259,8 @@ void StartPage::setPaths(std::vector<LessonPathInfo> paths)
             selectPath(place);
             scrollToLessons();
         });
+        connect(card, &LessonPathCard::runRequested, this,
+                [this, id = path.id] { emit clusterRequested(id); });
         m_cards.push_back(card);
         card->show();
     }

@@ -59,6 +59,8 @@ signals:
     /// Emitted just before fileRequested() for a lesson, with the path in which the lesson was
     /// chosen.
     void pathFollowed(const QString& id);
+    /// The user wants a running cluster of this protocol.
+    void clusterRequested(const QString& protocol);
     void leaveRequested();
 
 protected:

@@ -42,6 +42,8 @@ std::vector<pages::start::LessonPathInfo> LessonPaths::read(const WindowContext&
         }
         path.id = shelf.id;
         path.holdsPuzzles = shelf.id == QLatin1String(lessons::puzzleFolderName);
+        path.hasCluster = std::ranges::contains(shared.services.protocols, shelf.id,
+                                                &pages::start::ProtocolInfo::id);
         paths.push_back(std::move(path));
     }
     return paths;

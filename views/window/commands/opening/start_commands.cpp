@@ -80,6 +80,8 @@ StartCommands::StartCommands(const WindowContext& shared, ActionRegistry& action
     window.installEventFilter(this);
     connect(m_page, &pages::start::StartPage::fileRequested, this, &StartCommands::open,
             Qt::QueuedConnection);
+    connect(m_page, &pages::start::StartPage::clusterRequested, this, &StartCommands::runCluster,
+            Qt::QueuedConnection);
     connect(m_page, &pages::start::StartPage::pathFollowed, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
     connect(m_page, &pages::start::StartPage::leaveRequested, this, &StartCommands::leave);
@@ -224,6 +226,17 @@ void StartCommands::beginManualStepping(Duration startUp)
     engine.play({session::Pace::Kind::Manual, 1.0}); // catchUp() leaves the status at "paused".
     if (startUp > Duration::zero()) {
         engine.runFor(startUp);
+    }
+}
+
+/// Starts the run under load that *New run* proposes for the protocol.
+void StartCommands::runCluster(const QString& protocol)
+{
+    pages::start::NewRunDialog form(m_shared.services.protocols);
+    form.selectProtocol(protocol);
+    form.selectTraffic();
+    if (openScenario(form.scenario())) {
+        playUnderLoad();
     }
 }
 

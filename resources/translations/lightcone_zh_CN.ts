@@ -1895,14 +1895,6 @@
 <context>
     <name>lightcone::window::FilterBar</name>
     <message>
-        <source>Filter…</source>
-        <translation>筛选…</translation>
-    </message>
-    <message>
-        <source>Event filter</source>
-        <translation>事件筛选</translation>
-    </message>
-    <message>
         <source>Causal cone</source>
         <translation>因果锥</translation>
     </message>
@@ -1911,12 +1903,36 @@
         <translation>突出显示所选事件的原因和后果 (C)</translation>
     </message>
     <message>
-        <source>Filter, such as %1</source>
-        <translation>筛选，例如 %1</translation>
+        <source>Find…</source>
+        <translation>查找…</translation>
     </message>
     <message>
-        <source>Filter, column %1: %2</source>
-        <translation>筛选条件第 %1 列：%2</translation>
+        <source>Find words or a query</source>
+        <translation>查找文字或查询</translation>
+    </message>
+    <message>
+        <source>Words or a query</source>
+        <translation>文字或查询</translation>
+    </message>
+    <message>
+        <source>Type words that the timeline shows, or a query such as %1. Enter goes to the next match, and Shift+Enter back.</source>
+        <translation>输入时间线上显示的文字，或输入查询，例如 %1。按 Enter 跳到下一个匹配项，按 Shift+Enter 跳到上一个。</translation>
+    </message>
+    <message>
+        <source>Query, column %1: %2</source>
+        <translation>查询第 %1 列：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 found</source>
+        <translation>找到 %1 个</translation>
+    </message>
+    <message>
+        <source>No match</source>
+        <translation>无匹配项</translation>
     </message>
 </context>
 <context>
@@ -5844,10 +5860,6 @@
         <translation>因果锥(&amp;O)</translation>
     </message>
     <message>
-        <source>&amp;Filter events</source>
-        <translation>筛选事件(&amp;F)</translation>
-    </message>
-    <message>
         <source>Go to event</source>
         <translation>转到事件</translation>
     </message>
@@ -5866,6 +5878,10 @@
     <message>
         <source>Copied the explanation to the clipboard.</source>
         <translation>已将解释复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>&amp;Find…</source>
+        <translation>查找(&amp;F)…</translation>
     </message>
 </context>
 <context>
@@ -6138,10 +6154,6 @@
         <translation>最小化, 精简, reduce</translation>
     </message>
     <message>
-        <source>search, grep</source>
-        <translation>搜索, search, grep</translation>
-    </message>
-    <message>
         <source>lecture, projector, slides</source>
         <translation>讲课, 投影, 幻灯片, slides</translation>
     </message>
@@ -6168,6 +6180,10 @@
     <message>
         <source>language, Chinese</source>
         <translation>language, Chinese, 语言, 中文</translation>
+    </message>
+    <message>
+        <source>search, filter, grep</source>
+        <translation>搜索, 筛选, search, filter, grep</translation>
     </message>
 </context>
 <context>
@@ -6543,6 +6559,18 @@ The partition replaces earlier cuts.</source>
     <message>
         <source>%1 min</source>
         <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Run a cluster: %1</source>
+        <translation>运行集群：%1</translation>
+    </message>
+    <message>
+        <source>Starts a cluster with traffic, in which you can crash nodes and cut links</source>
+        <translation>启动一个带流量的集群，你可以在其中让节点崩溃、切断链路</translation>
     </message>
 </context>
 <context>

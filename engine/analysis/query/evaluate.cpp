@@ -513,6 +513,15 @@ bool Query::holdsFor(const ClusterView& cluster, std::size_t index) const
     return given && *given;
 }
 
+Query Query::ofPredicate(std::string text, EventPredicate predicate)
+{
+    Query query;
+    query.m_text = std::move(text);
+    query.m_predicate = std::move(predicate);
+    query.m_usesEvents = true;
+    return query;
+}
+
 EventFilter::EventFilter(Query query, trace::TracePtr trace)
     : m_query(std::move(query))
     , m_trace(std::move(trace))
@@ -554,6 +563,9 @@ void EventFilter::updateCausalPast(EventId id, const ClusterView* cluster)
 bool EventFilter::matchNext(const ClusterView* cluster)
 {
     const EventId id(++m_processed);
+    if (m_query.m_predicate) {
+        return m_query.m_predicate(*m_trace, id);
+    }
     m_problem.now = false;
     if (!m_sought.empty()) {
         updateCausalPast(id, cluster);

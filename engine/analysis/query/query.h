@@ -9,6 +9,7 @@
 #include "engine/trace/trace.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -68,6 +69,11 @@ public:
     /// Parses a query. An error gives the column (from 1) and what was expected there.
     static Result<Query> parse(std::string_view text, const QueryContext&);
 
+    /// Returns a query about events that holds where the predicate does. Only
+    /// EventFilter::matchNext() can evaluate it, and may call the predicate from any thread.
+    using EventPredicate = std::function<bool(const trace::Trace&, EventId)>;
+    static Query ofPredicate(std::string text, EventPredicate);
+
     /// Evaluates an expression such as `max(queue)` or `n1.term - 1`. Returns an error if the
     /// result is neither a number nor a duration. The context's scope must be Scope::Cluster.
     static Result<NumericResult> evaluateNumber(std::string_view text, const QueryContext&,
@@ -120,6 +126,7 @@ private:
 
     std::string m_text;
     std::shared_ptr<const Expression> m_root;
+    EventPredicate m_predicate; ///< replaces m_root, if set
     bool m_usesEvents = false;
     bool m_usesStates = false;
     bool m_usesPastStates = false;

@@ -191,7 +191,8 @@ TEST_F(ChineseErrorsInTheWindow, TheFilterShowsThem)
     auto* field = bar.findChild<QLineEdit*>();
     field->setText("kind == (");
     QTest::keyClick(field, Qt::Key_Return);
-    EXPECT_THAT(bar.findChild<QLabel*>()->text().toStdString(), HasSubstr("实际为：结尾"));
+    EXPECT_THAT(window().findChild<QLabel*>("findError")->text().toStdString(),
+                HasSubstr("实际为：结尾"));
     EXPECT_TRUE(field->property("wrong").toBool());
 }
 

@@ -391,16 +391,16 @@ TEST_F(FreeStage, HasOneFilterThatSaysWhereItIsWrong)
 
     enter("kind == (");
     EXPECT_EQ(events.filter(), "kind == reply");
-    EXPECT_TRUE(bar.findChild<QLabel*>()->text().startsWith("Filter, column "));
-    EXPECT_TRUE(bar.findChild<QLabel*>()->isVisible());
+    EXPECT_TRUE(window().findChild<QLabel*>("findError")->isVisible());
 
     QTest::keyClick(&bar, Qt::Key_Escape);
-    EXPECT_FALSE(bar.isVisible());
+    EXPECT_FALSE(bar.findChild<QLineEdit*>()->isVisible());
     EXPECT_EQ(events.filter(), "");
 
     window().actions()["cone"]->trigger();
-    EXPECT_TRUE(bar.isVisible()) << "it says why events are dimmed";
-    bar.button().click();
+    auto* cone = bar.findChild<QToolButton*>("cone");
+    EXPECT_TRUE(cone->isVisible()) << "it says why events are dimmed";
+    cone->click();
     EXPECT_FALSE(run().cursor().showsCone());
 }
 

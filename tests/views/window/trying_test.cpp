@@ -208,10 +208,10 @@ TEST_F(TryingWindow, TheTimelineShowsStepsAndNoQuery)
     const auto& timeline = *window().findChild<panels::timeline::Timeline*>();
     EXPECT_TRUE(timeline.findChild<panels::timeline::Canvas*>()->showsSteps());
     auto* filter = window().findChild<FilterBar*>();
-    EXPECT_FALSE(filter->isVisible());
+    EXPECT_FALSE(filter->findChild<QLineEdit*>()->isVisible());
     ASSERT_TRUE(filter->button().isVisible());
     filter->button().click();
-    EXPECT_TRUE(filter->isVisible());
+    EXPECT_TRUE(filter->findChild<QLineEdit*>()->isVisible());
 }
 
 TEST_F(TryingWindow, ATextThatCitesASectionNamesThePaper)

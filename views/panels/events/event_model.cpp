@@ -8,6 +8,7 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
+#include "views/common/run/queries/search_query.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>
@@ -82,9 +83,7 @@ Result<void> EventModel::setFilter(const QString& question)
     const auto text = question.trimmed();
     std::optional<analysis::query::Query> parsed;
     if (!text.isEmpty() && m_run.trace()) {
-        const auto context = analysis::query::QueryContext::forRun(m_run.trace()->about(),
-                                                                   analysis::query::Scope::Events);
-        auto result = analysis::query::Query::parse(text.toStdString(), context);
+        auto result = common::run::searchQueryOf(text, m_run);
         if (!result) {
             return result.error();
         }
@@ -104,9 +103,7 @@ void EventModel::restart()
     m_search.stop();
     *m_rows = {.all = std::min(m_run.eventCount(), maxRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
-        const auto context = analysis::query::QueryContext::forRun(m_run.trace()->about(),
-                                                                   analysis::query::Scope::Events);
-        auto parsed = analysis::query::Query::parse(m_filter.toStdString(), context);
+        auto parsed = common::run::searchQueryOf(m_filter, m_run);
         if (parsed) {
             m_query = *parsed;
             m_search.start(*m_query, m_run.trace(), m_run.eventCount());

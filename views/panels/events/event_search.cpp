@@ -1,13 +1,15 @@
 #include "views/panels/events/event_search.h"
 
-#include <algorithm>
+#include <QDeadlineTimer>
+
+#include <chrono>
 #include <utility>
 
 namespace lightcone::panels::events {
 namespace {
 
-// A chunk takes a few milliseconds, so that stopping is quick and progress is smooth.
-constexpr std::uint64_t chunk = 8192;
+// Results are published this often, so that stopping is quick and progress is smooth.
+constexpr std::chrono::milliseconds searchSlice(10);
 
 } // namespace
 
@@ -91,9 +93,10 @@ void EventSearch::work(analysis::query::Query question, trace::TracePtr trace)
             if (m_stop) {
                 return;
             }
-            until = std::min(m_targetCount, filter.processedCount() + chunk);
+            until = m_targetCount;
         }
-        while (filter.processedCount() < until) {
+        const QDeadlineTimer slice(searchSlice);
+        while (filter.processedCount() < until && !slice.hasExpired()) {
             if (filter.matchNext()) {
                 found.push_back(filter.processedCount());
             }

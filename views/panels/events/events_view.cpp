@@ -3,6 +3,7 @@
 #include "engine/trace/guessed_causes.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/queries/search_query.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -111,7 +112,7 @@ void EventsView::showMenu(const QModelIndex& index, const QPoint& at)
         menu.addSection(question);
         add(tr("Apply as filter"), question);
         add(tr("Exclude with a filter"), QStringLiteral("not (%1)").arg(question));
-        if (!now.isEmpty()) {
+        if (common::run::isEventQuery(now, m_run)) {
             add(tr("… and this"), joined(QStringLiteral("and")));
             add(tr("… or this"), joined(QStringLiteral("or")));
             add(tr("… and not this"), QStringLiteral("(%1) and not (%2)").arg(now, question));

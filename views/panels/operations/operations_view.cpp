@@ -2,6 +2,7 @@
 
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/queries/search_query.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 
@@ -138,10 +139,7 @@ void OperationsView::requestRows()
                              header->sortIndicatorSection(),
                              header->sortIndicatorOrder()};
     if (!m_query.isEmpty() && m_run.trace()) {
-        auto where = analysis::query::Query::parse(
-            m_query.toStdString(),
-            analysis::query::QueryContext::forRun(m_run.trace()->about(),
-                                                  analysis::query::Scope::Events));
+        auto where = common::run::searchQueryOf(m_query, m_run);
         if (!where) {
             showError(common::run::errorText(where.error()));
             return;

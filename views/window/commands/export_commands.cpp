@@ -1,6 +1,7 @@
 #include "views/window/commands/export_commands.h"
 
 #include "views/common/run/files/file_access.h"
+#include "views/common/run/queries/search_query.h"
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/panels/charts/chart_frame.h"
 #include "views/panels/charts/chart_topic.h"
@@ -81,7 +82,10 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
     connect(dialog, &dialogs::exports::ExportDialog::written, this, [this](const QString& path) {
         m_panels.notice().showInfo(tr("Exported to %1.").arg(path));
     });
-    dialog->suggestFilter(m_panels.filter().query());
+    if (const auto& query = m_panels.filter().query();
+        !query.isEmpty() && common::run::isEventQuery(query, m_shared.run)) {
+        dialog->suggestFilter(query);
+    }
     dialog->show();
     return *dialog;
 }

@@ -15,7 +15,6 @@
 #include <QLabel>
 #include <QTextDocument>
 #include <QTextDocumentFragment>
-#include <QToolButton>
 
 #include <algorithm>
 #include <limits>
@@ -72,11 +71,18 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, ActionRegist
     });
     cone->setCheckable(true);
     panels.addCommands(PanelCommand::Kind::Navigate);
-    m_actions.add("filter", tr("&Filter events"), {QKeySequence::Find}, [this] {
-        if (!m_panels.filter().button().isVisible()) {
+    m_actions.add("filter", tr("&Find…"), {QKeySequence::Find}, [this] {
+        if (!m_panels.filter().isVisible()) {
             m_panels.stage().reveal(PanelId::Timeline);
         }
         m_panels.filter().focusField();
+    });
+    connect(&panels.filter(), &FilterBar::matchChosen, this, [this](EventId event) {
+        // Playback would carry the cursor away from the match at once.
+        if (!m_shared.playback.followsRealNodes()) {
+            m_shared.playback.pause();
+        }
+        m_shared.playback.goTo(event);
     });
     auto* copy = m_actions.add("copyExplanation", tr("Copy the explanation as text"),
                                {Qt::CTRL | Qt::ALT | Qt::Key_C}, [this] { copyExplanation(); });

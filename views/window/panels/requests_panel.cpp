@@ -2,8 +2,6 @@
 
 #include "views/common/run/selection.h"
 #include "views/panels/timeline/timeline.h"
-#include "views/window/commands/commands.h"
-#include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/stage/filter_bar.h"
@@ -26,7 +24,7 @@ RequestsPanel::RequestsPanel(PanelSet& panels)
                 .run = [this] { reveal(); }});
 }
 
-void RequestsPanel::connectTo(WindowCommands& commands)
+void RequestsPanel::connectTo(WindowCommands& /*commands*/)
 {
     connect(&m_shared.run, &common::run::RunView::requestPicked, this, [this] {
         // Revealing the Details panel would end a running lesson.
@@ -44,12 +42,6 @@ void RequestsPanel::connectTo(WindowCommands& commands)
     auto* filter = &m_panels.filter();
     connect(filter, &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });
-    // Clear a filter for one operation, because its name is meaningless in another run.
-    connect(&commands.files(), &FileCommands::aboutToReplaceRun, this, [filter] {
-        if (filter->query().startsWith(QStringLiteral("operation =="))) {
-            filter->setQuery({});
-        }
-    });
 }
 
 void RequestsPanel::storeOrigin()

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <limits>
 #include <map>
 #include <mutex>
 #include <tuple>
@@ -35,7 +36,7 @@ public:
             const auto end = std::min(m_records.size(), (block + 1) * blockSize);
             for (auto i = block * blockSize; i < end; ++i) {
                 const auto& record = m_records[i];
-                if (m_trace.marks()[record.mark].step > last.value) {
+                if (beginOf(record) > last.value) {
                     return found;
                 }
                 if (record.end == 0 || record.end >= first.value) {
@@ -46,17 +47,45 @@ public:
         return found;
     }
 
+    std::optional<Round> firstOf(const node::RoundCard& card, EventId last)
+    {
+        const std::lock_guard lock(m_mutex);
+        readUpTo(last);
+        const auto kind = m_kinds.find(&card);
+        if (kind == m_kinds.end() || beginOf(m_records[kind->second.first]) > last.value) {
+            return std::nullopt;
+        }
+        const auto& record = m_records[kind->second.first];
+        return roundOf(record, EventId(beginOf(record)));
+    }
+
 private:
     static constexpr std::size_t blockSize = 128;
+    static constexpr auto highestNumber = std::numeric_limits<std::uint64_t>::max();
+
+    /// A compact form of Round::Reply.
+    struct CountedReply
+    {
+        NodeId peer{};
+        std::uint32_t step = 0;
+        std::uint32_t discountedAt = 0;
+    };
 
     /// A compact form of a round. The remaining fields of Round come from the mark that began it.
     struct Record
     {
         std::uint32_t mark = 0;
         std::uint32_t end = 0;
-        bool isWon = false;
-        /// Each peer that replied, and the step that counted its reply.
-        boost::container::small_vector<std::pair<NodeId, std::uint32_t>, 2> replies{};
+        std::uint32_t rivalSince = 0;
+        RoundOutcome outcome = RoundOutcome::Open;
+        boost::container::small_vector<CountedReply, 3> replies{};
+    };
+
+    /// The indices of the first and the newest record of one kind of round.
+    struct KindRecords
+    {
+        std::size_t first = 0;
+        std::size_t newest = 0;
     };
 
     /// Summarises consecutive records, so that a search can skip them.
@@ -68,6 +97,11 @@ private:
 
     /// The indices of open records, by node, name and number.
     using OpenRounds = std::map<std::tuple<NodeId, std::uint8_t, std::uint64_t>, std::size_t>;
+
+    [[nodiscard]] std::uint32_t beginOf(const Record& record) const
+    {
+        return m_trace.marks()[record.mark].step;
+    }
 
     /// Reads the marks and lane changes up to `last`. A step's marks are read before its lane
     /// change. So if a step wins a round and changes the node's role, the round counts as won, not
@@ -113,34 +147,84 @@ private:
             return;
         }
         const auto node = m_trace[EventId(mark.step)].node;
-        const OpenRounds::key_type key{node, mark.subjectName, mark.subject};
-        const bool coversLower = card->isCumulative && mark.kind != MarkKind::BeginsRound;
-        const auto end = m_open.upper_bound(key);
+        // A log that holds an entry also holds the earlier ones. A log that lacks an entry also
+        // lacks the later ones.
+        const bool coversHigher = card->isCumulative && mark.kind == MarkKind::DiscountsReply;
+        const bool coversLower =
+            card->isCumulative && !coversHigher && mark.kind != MarkKind::BeginsRound;
+        const auto end = m_open.upper_bound(
+            {node, mark.subjectName, coversHigher ? highestNumber : mark.subject});
         auto each = m_open.lower_bound({node, mark.subjectName, coversLower ? 0 : mark.subject});
         while (each != end) {
-            if (mark.kind == MarkKind::CountsReply) {
-                count(m_records[(each++)->second], mark, node);
+            if (mark.kind == MarkKind::CountsReply || mark.kind == MarkKind::DiscountsReply) {
+                updateCount(m_records[(each++)->second], mark, *card);
             } else {
-                each = close(each, mark.step, mark.kind == MarkKind::WinsRound);
+                each = close(each, mark.step,
+                             mark.kind == MarkKind::WinsRound ? RoundOutcome::Won
+                                                              : RoundOutcome::Abandoned);
             }
         }
         if (mark.kind == MarkKind::BeginsRound) {
-            m_open.emplace(key, m_records.size());
-            m_blocks.resize(m_records.size() / blockSize + 1);
-            ++m_blocks.back().openCount;
-            m_records.push_back({static_cast<std::uint32_t>(m_marksRead)});
+            begin(mark, node, *card);
         }
     }
 
-    void count(Record& record, const trace::MarkLog::Entry& mark, NodeId node) const
+    void begin(const trace::MarkLog::Entry& mark, NodeId node, const node::RoundCard& card)
     {
-        // A node that joined after the round began is not one of its voters.
-        const auto voters = m_trace.marks().peersOf(m_trace.marks()[record.mark]);
+        const auto index = m_records.size();
+        m_blocks.resize(index / blockSize + 1);
+        ++m_blocks.back().openCount;
+        auto& record = m_records.emplace_back(Record{static_cast<std::uint32_t>(m_marksRead)});
+        if (std::ranges::contains(m_trace.marks().peersOf(mark), node)) {
+            record.replies.push_back({node, mark.step});
+        }
+        markOpenRivals(record, mark, node);
+        // Two candidates of one term are rivals even if the first has given up.
+        auto& kind = m_kinds.try_emplace(&card, index, index).first->second;
+        auto& previous = m_records[std::exchange(kind.newest, index)];
+        if (m_trace.marks()[previous.mark].subject == mark.subject && card.title.contains("{1}")
+            && m_trace[EventId(beginOf(previous))].node != node) {
+            record.rivalSince = mark.step;
+            previous.rivalSince = previous.rivalSince != 0 ? previous.rivalSince : mark.step;
+        }
+        m_open.emplace(OpenRounds::key_type{node, mark.subjectName, mark.subject}, index);
+    }
+
+    /// Marks the new round and the other nodes' open rounds of its kind as rivals. A node's older
+    /// rounds were marked with its newer ones, so the search stops at the first marked round.
+    void markOpenRivals(Record& record, const trace::MarkLog::Entry& mark, NodeId node)
+    {
+        for (auto next = m_open.begin(); next != m_open.end();) {
+            const auto other = std::get<NodeId>(next->first);
+            const auto first = m_open.lower_bound({other, mark.subjectName, 0});
+            auto each = m_open.upper_bound({other, mark.subjectName, highestNumber});
+            if (other != node && each != first) {
+                record.rivalSince = mark.step;
+                while (each != first && m_records[(--each)->second].rivalSince == 0) {
+                    m_records[each->second].rivalSince = mark.step;
+                }
+            }
+            next = m_open.upper_bound(
+                {other, std::numeric_limits<std::uint8_t>::max(), highestNumber});
+        }
+    }
+
+    void updateCount(Record& record, const trace::MarkLog::Entry& mark,
+                     const node::RoundCard& card) const
+    {
+        const auto& voters = m_trace.marks().peersOf(m_trace.marks()[record.mark]);
         for (const auto peer : m_trace.marks().peersOf(mark)) {
-            if (peer != node && std::ranges::contains(voters, peer)
-                && std::ranges::none_of(
-                    record.replies, [peer](const auto& reply) { return reply.first == peer; })) {
-                record.replies.emplace_back(peer, mark.step);
+            const auto counted = std::ranges::find_if(record.replies, [peer](const auto& reply) {
+                return reply.peer == peer && reply.discountedAt == 0;
+            });
+            // A cumulative mark also reaches rounds from before its peer joined. In any other
+            // round, a peer that is no voter is a stand-in.
+            const bool mayCount = !card.isCumulative || std::ranges::contains(voters, peer);
+            const bool counts = mark.kind == node::MarkKind::CountsReply;
+            if (counts && mayCount && counted == record.replies.end()) {
+                record.replies.push_back({peer, mark.step});
+            } else if (!counts && counted != record.replies.end()) {
+                counted->discountedAt = mark.step;
             }
         }
     }
@@ -152,17 +236,18 @@ private:
         for (auto each = m_open.lower_bound({change.node, 0, 0});
              each != m_open.end() && std::get<NodeId>(each->first) == change.node;) {
             const auto& mark = m_trace.marks()[m_records[each->second].mark];
-            const bool ends = mark.step < event
-                && (change.life == trace::Life::Crashed
-                    || (hasNewRole && cardOf(mark)->endsWithRole));
-            each = ends ? close(each, event, false) : std::next(each);
+            const bool crashes = change.life == trace::Life::Crashed;
+            const bool ends =
+                mark.step < event && (crashes || (hasNewRole && cardOf(mark)->endsWithRole));
+            const auto outcome = crashes ? RoundOutcome::Interrupted : RoundOutcome::Abandoned;
+            each = ends ? close(each, event, outcome) : std::next(each);
         }
     }
 
-    OpenRounds::iterator close(OpenRounds::iterator open, std::uint32_t event, bool isWon)
+    OpenRounds::iterator close(OpenRounds::iterator open, std::uint32_t event, RoundOutcome outcome)
     {
         m_records[open->second].end = event;
-        m_records[open->second].isWon = isWon;
+        m_records[open->second].outcome = outcome;
         auto& block = m_blocks[open->second / blockSize];
         --block.openCount;
         block.lastEnd = std::max(block.lastEnd, event);
@@ -177,15 +262,17 @@ private:
                     .card = cardOf(mark),
                     .number = mark.subject,
                     .voters = m_trace.marks().peersOf(mark),
-                    .quorum = mark.needed};
-        for (const auto& [peer, step] : record.replies) {
+                    .quorum = mark.needed,
+                    .hasRival = record.rivalSince != 0 && record.rivalSince <= last.value};
+        for (const auto& [peer, step, discountedAt] : record.replies) {
             if (step <= last.value) {
-                round.replies.push_back({peer, EventId(step)});
+                round.replies.push_back(
+                    {peer, EventId(step), EventId(discountedAt <= last.value ? discountedAt : 0)});
             }
         }
         if (record.end != 0 && record.end <= last.value) {
             round.end = EventId(record.end);
-            round.outcome = record.isWon ? RoundOutcome::Won : RoundOutcome::Abandoned;
+            round.outcome = record.outcome;
         }
         return round;
     }
@@ -198,6 +285,7 @@ private:
     std::deque<Record> m_records;
     std::vector<Block> m_blocks;
     OpenRounds m_open;
+    std::map<const node::RoundCard*, KindRecords> m_kinds;
     std::map<NodeId, std::uint16_t> m_roles;
 };
 
@@ -208,20 +296,24 @@ std::shared_ptr<void> makeRoundIndex(const trace::Trace& trace)
 
 } // namespace
 
-std::size_t Round::countAt(EventId event) const
+std::vector<NodeId> Round::countedAt(EventId event) const
 {
-    const auto counted = std::ranges::upper_bound(replies, event, {}, &Reply::step);
-    return static_cast<std::size_t>(counted - replies.begin() + std::ranges::count(voters, node));
+    std::vector<NodeId> counted;
+    for (const auto& reply : replies) {
+        if (reply.step <= event && (!reply.discountedAt || reply.discountedAt > event)) {
+            counted.push_back(reply.peer);
+        }
+    }
+    std::ranges::sort(counted);
+    return counted;
 }
 
 std::vector<NodeId> Round::missingAt(EventId event) const
 {
+    const auto counted = countedAt(event);
     auto missing = voters;
-    std::erase_if(missing, [&](NodeId voter) {
-        return voter == node || std::ranges::any_of(replies, [&](const Reply& reply) {
-                   return reply.peer == voter && reply.step <= event;
-               });
-    });
+    std::erase_if(missing,
+                  [&](NodeId voter) { return std::ranges::binary_search(counted, voter); });
     return missing;
 }
 
@@ -232,6 +324,13 @@ std::vector<Round> markedRoundsBetween(const trace::Trace& trace, EventId first,
     }
     return std::static_pointer_cast<RoundIndex>(trace.sharedModel(makeRoundIndex))
         ->between(first, std::min(last, EventId(trace.size())));
+}
+
+std::optional<Round> firstRoundOf(const trace::Trace& trace, const node::RoundCard& card,
+                                  EventId last)
+{
+    return std::static_pointer_cast<RoundIndex>(trace.sharedModel(makeRoundIndex))
+        ->firstOf(card, std::min(last, EventId(trace.size())));
 }
 
 std::vector<const node::RoundCard*> roundCardsOf(const trace::RunInfo& about)

@@ -3,17 +3,20 @@
 #include "engine/trace/trace.h"
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 /// A *round* is one attempt of a node to get replies from several peers, including retransmissions.
-/// An example is "RequestVote, term 2: 2 of 3 votes".
+/// An example is "RequestVote, term 2". A round counts what its node, the *owner*, has heard. More
+/// peers may have agreed.
 namespace lightcone::analysis::rounds {
 
 enum class RoundOutcome : std::uint8_t {
     Open,
     Won,
     Refused, ///< a refusal ended the round, or too many peers had refused
-    Abandoned, ///< the node gave up for another reason, or crashed
+    Abandoned, ///< the node gave up for another reason
+    Interrupted, ///< the node crashed; what it had logged stays valid
 };
 
 struct Round
@@ -21,7 +24,8 @@ struct Round
     struct Reply
     {
         NodeId peer{};
-        EventId step{}; ///< the step that received the reply
+        EventId step{}; ///< the step from which the reply counts
+        EventId discountedAt{}; ///< the step that took the reply back; none if it still counts
     };
 
     NodeId node{};
@@ -35,12 +39,17 @@ struct Round
     std::uint64_t number = 0; ///< the term, ballot, index or transaction
     std::vector<NodeId> voters{}; ///< includes `node` if its own vote counts
     std::size_t quorum = 0; ///< 0 if no number is known
-    std::vector<Reply> replies{}; ///< in order; one for each peer that has counted
+    /// In order. Includes the node's own vote, and the replies of stand-ins, which are no voters.
+    std::vector<Reply> replies{};
+    std::vector<NodeId> refusers{}; ///< sorted; only for RoundOutcome::Refused
+    /// True if another node had a round of this kind open at the same time, or with the same title.
+    bool hasRival = false;
 
-    /// Returns how many voters have counted up to and including the event.
-    [[nodiscard]] std::size_t countAt(EventId) const;
+    /// Returns the nodes that count after the event, sorted.
+    [[nodiscard]] std::vector<NodeId> countedAt(EventId) const;
+    [[nodiscard]] std::size_t countAt(EventId event) const { return countedAt(event).size(); }
 
-    /// Returns the voters that have not counted up to and including the event.
+    /// Returns the voters that do not count after the event.
     [[nodiscard]] std::vector<NodeId> missingAt(EventId) const;
 
     [[nodiscard]] RoundOutcome outcomeAt(EventId event) const
@@ -53,6 +62,10 @@ struct Round
 /// steps. Replies and outcomes after `last` are left out. Thread-safe; each mark of a trace is read
 /// only once.
 std::vector<Round> markedRoundsBetween(const trace::Trace&, EventId first, EventId last);
+
+/// Returns the first round of that kind, as it was in its first step; nullopt if no such round has
+/// begun up to `last`. Thread-safe.
+std::optional<Round> firstRoundOf(const trace::Trace&, const node::RoundCard&, EventId last);
 
 /// Returns the rows of the card that apply with the run's parameters.
 std::vector<const node::RoundCard*> roundCardsOf(const trace::RunInfo&);

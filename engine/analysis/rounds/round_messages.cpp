@@ -69,11 +69,10 @@ bool receivesRefusal(const trace::Trace& trace, EventId step, const Round& round
     return reason && reason->kind == node::Reason::Kind::Refuses && asksFor(trace, request, round);
 }
 
-bool wasRefused(const trace::Trace& trace, const Round& round)
+/// Returns the peers whose refusals ended a round that was not won; none if the round ended for
+/// another reason.
+std::vector<NodeId> refusersOf(const trace::Trace& trace, const Round& round)
 {
-    if (receivesRefusal(trace, round.end, round)) {
-        return true;
-    }
     std::set<NodeId> refusing;
     const EventId last(std::min(round.end.value, round.begin.value + maxSearchedEvents));
     trace::forEach(trace, round.begin, last, [&](EventId id, const trace::Event& event) {
@@ -81,10 +80,15 @@ bool wasRefused(const trace::Trace& trace, const Round& round)
             refusing.insert(event.peer);
         }
     });
-    for (const auto& reply : round.replies) {
-        refusing.erase(reply.peer);
+    for (const auto peer : round.countedAt(round.end)) {
+        refusing.erase(peer);
     }
-    return round.quorum > 0 && refusing.size() + round.quorum > round.voters.size();
+    if (receivesRefusal(trace, round.end, round)) {
+        refusing.insert(trace[round.end].peer);
+    } else if (round.quorum == 0 || refusing.size() + round.quorum <= round.voters.size()) {
+        refusing.clear();
+    }
+    return {refusing.begin(), refusing.end()};
 }
 
 } // namespace
@@ -267,8 +271,9 @@ void RoundMessages::readBeyondEvents(std::size_t index, EventId last)
     for (auto id = round.begin; !first && id.value <= end; ++id.value) {
         first = asksFor(m_trace, id, round) ? id : first;
     }
-    if (round.outcome == RoundOutcome::Abandoned && wasRefused(m_trace, round)) {
-        round.outcome = RoundOutcome::Refused;
+    if (round.end && round.outcome != RoundOutcome::Won) {
+        round.refusers = refusersOf(m_trace, round);
+        round.outcome = round.refusers.empty() ? round.outcome : RoundOutcome::Refused;
     }
 }
 

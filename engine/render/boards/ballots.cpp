@@ -1,6 +1,6 @@
-#include "engine/analysis/requests/card_texts.h"
 #include "engine/describe/text.h"
 #include "engine/render/boards/ballots_history.h"
+#include "engine/render/boards/chosen_values.h"
 
 #include <algorithm>
 #include <cmath>
@@ -18,69 +18,12 @@ constexpr double ballotGap = 9;
 constexpr double minBallotWidth = 80;
 constexpr double learnedWidth = 62;
 
-/// The acceptors, and the sets of acceptors that are quorums for phase 1 and phase 2.
-class BallotQuorums
+using BallotPhase = BallotQuorums::Phase;
+
+BallotQuorums quorumsOnBoard(const BoardContext& context)
 {
-public:
-    explicit BallotQuorums(const BoardContext& context)
-    {
-        const ValueFormatter scope(context.about, nullptr);
-        const auto number = [&](std::string_view meaning) {
-            return numberIn(scope.find(context.path(meaning))).value_or(0);
-        };
-        const auto* given = scope.find(context.path("acceptors"));
-        const bool isText =
-            given != nullptr && given->exists() && given->kind() == describe::ShapeKind::Text;
-        const auto names = analysis::requests::namesIn(isText ? given->asText() : std::string());
-        for (const auto* node : context.members("rows")) {
-            if (names.empty() || std::ranges::contains(names, context.ownNameOf(node->id))) {
-                acceptors.push_back(node->id);
-            }
-        }
-        const std::uint64_t all = acceptors.size();
-        const auto meeting = [all](std::uint64_t other) {
-            return other == 0 || other > all ? all / 2 + 1 : all + 1 - other;
-        };
-        const auto first = number("promisesNeeded");
-        const auto second = number("acceptancesNeeded");
-        columns = std::min(number("gridColumns"), all);
-        promises = columns != 0 ? columns : first != 0 ? first : meeting(second);
-        acceptances = columns != 0 ? all / columns : second != 0 ? second : meeting(first);
-    }
-
-    std::vector<NodeId> acceptors{};
-    std::uint64_t promises = 1;
-    std::uint64_t acceptances = 1;
-    /// The number of columns of a grid quorum system, or 0. In a grid, a whole row must promise and
-    /// a whole column must accept.
-    std::uint64_t columns = 0;
-
-    [[nodiscard]] bool accepts(NodeId node) const
-    {
-        return std::ranges::find(acceptors, node) != acceptors.end();
-    }
-
-    /// Returns the subset of `nodes` that forms a quorum for phase 1 (if `promising`) or phase 2.
-    /// Returns an empty set if the nodes contain no quorum.
-    [[nodiscard]] std::set<NodeId> among(const std::set<NodeId>& nodes, bool promising) const
-    {
-        std::map<std::uint64_t, std::set<NodeId>> lines;
-        for (std::size_t i = 0; i < acceptors.size(); ++i) {
-            if (nodes.contains(acceptors[i])) {
-                lines[columns == 0    ? 0
-                          : promising ? i / columns
-                                      : i % columns]
-                    .insert(acceptors[i]);
-            }
-        }
-        for (const auto& [number, line] : lines) {
-            if (line.size() >= (promising ? promises : acceptances)) {
-                return line;
-            }
-        }
-        return {};
-    }
-};
+    return ballotQuorumsOf(context.about, context.card, context.trace, context.state.event);
+}
 
 /// Returns each chosen value with the first ballot that chose it. A correct run has at most one
 /// chosen value.
@@ -89,7 +32,7 @@ std::vector<ChosenValue> choicesIn(const BallotHistory& history, const BallotQuo
     std::vector<ChosenValue> choices;
     for (const auto& [ballot, round] : history.rounds) {
         for (const auto& [value, nodes] : round.acceptors()) {
-            auto quorum = quorums.among(nodes, false);
+            auto quorum = quorums.among(nodes, BallotPhase::Accept);
             const bool isNew =
                 std::ranges::find(choices, value, &ChosenValue::value) == choices.end();
             if (!quorum.empty() && isNew) {
@@ -105,7 +48,7 @@ class BallotsBoard
 public:
     explicit BallotsBoard(BoardContext& context)
         : m_context(context)
-        , m_quorums(context)
+        , m_quorums(quorumsOnBoard(context))
         , m_history(ballotHistoryOf(context, m_quorums.acceptors))
         , m_rows(context.drawNodeRows(rowNodes(), context.body.y + 20,
                                       context.body.y + context.body.height))
@@ -138,7 +81,7 @@ private:
         auto nodes = m_context.members("rows");
         if (nodes.size() > 7) {
             std::stable_partition(nodes.begin(), nodes.end(),
-                                  [&](const auto* node) { return m_quorums.accepts(node->id); });
+                                  [&](const auto* node) { return m_quorums.isAcceptor(node->id); });
         }
         return nodes;
     }
@@ -214,7 +157,7 @@ private:
             const auto* action = round != nullptr ? round->shownActionOf(node.id) : nullptr;
             if (action != nullptr) {
                 drawExecution(*action, node, ballot, cellAt(column, row));
-            } else if (m_quorums.accepts(node.id)) {
+            } else if (m_quorums.isAcceptor(node.id)) {
                 const bool unknown = round != nullptr && isUntold(node, ballot);
                 m_context.drawCell(
                     cellAt(column, row),
@@ -322,7 +265,7 @@ private:
     {
         std::uint64_t above = 0;
         for (std::size_t row = 0; row < m_rows.nodes.size() && m_quorums.columns != 0; ++row) {
-            if (!m_quorums.accepts(m_rows.nodes[row]->id)) {
+            if (!m_quorums.isAcceptor(m_rows.nodes[row]->id)) {
                 continue;
             }
             if (above != 0 && above % m_quorums.columns == 0) {
@@ -380,7 +323,8 @@ private:
         const bool isGrid = m_quorums.columns != 0;
         if (round.hasProposal() && m_choices.empty()) {
             tellOfAcceptances(ballot, round);
-        } else if (!round.hasProposal() && m_quorums.among(promisers, true).empty()) {
+        } else if (!round.hasProposal()
+                   && m_quorums.among(promisers, BallotPhase::Promise).empty()) {
             tell(isGrid ? "no whole row has promised"
                         : fmt::format("promised by {}, needs {}", promisers.size(),
                                       m_quorums.promises),
@@ -404,7 +348,8 @@ private:
                 nodes.insert(action.node);
             }
         }
-        tell(!m_quorums.among(nodes, false).empty() ? "not chosen until a quorum has it on disk"
+        tell(!m_quorums.among(nodes, BallotPhase::Accept).empty()
+                 ? "not chosen until a quorum has it on disk"
                  : m_quorums.columns != 0
                  ? "no whole column has accepted"
                  : fmt::format("accepted by {}, needs {}", nodes.size(), m_quorums.acceptances),
@@ -456,7 +401,7 @@ private:
 void drawBallots(BoardContext& context)
 {
     if (context.staging.board == "duel") {
-        const BallotQuorums quorums(context);
+        const auto quorums = quorumsOnBoard(context);
         const auto history = ballotHistoryOf(context, quorums.acceptors);
         drawBallotDuel(context, history, choicesIn(history, quorums));
         return;

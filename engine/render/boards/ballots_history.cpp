@@ -1,6 +1,7 @@
 #include "engine/render/boards/ballots_history.h"
 
 #include "engine/analysis/requests/disruptions.h"
+#include "engine/render/boards/chosen_values.h"
 #include "engine/render/boards/log_row.h"
 
 #include <algorithm>
@@ -17,19 +18,6 @@ namespace {
 // states.
 constexpr std::uint64_t farthestBallotEvent = 6'000;
 constexpr std::size_t maxBallotPayloads = 240;
-
-/// Returns true if the name is one of the alternatives in `choices`, such as "Pledge|Promise".
-bool isBallotWord(std::string_view name, std::string_view choices)
-{
-    while (!choices.empty()) {
-        const auto end = std::min(choices.find('|'), choices.size());
-        if (choices.substr(0, end) == name) {
-            return true;
-        }
-        choices.remove_prefix(std::min(end + 1, choices.size()));
-    }
-    return false;
-}
 
 /// Reads events from the newest to the oldest.
 class BallotReader
@@ -85,7 +73,8 @@ private:
         const auto value = event.payload->describe();
         const auto* proposal = accepts ? proposalIn(value) : &value;
         const auto ballot = proposal != nullptr ? entryEpoch(*proposal) : 0;
-        if (ballot == 0 || (refuses && !isAboutTheSlot(event))) {
+        if (ballot == 0 || (refuses && !isAboutTheSlot(event))
+            || (!accepts && event.kind == Kind::Write && !isPartOfRound(event))) {
             return;
         }
         auto& round = m_history.rounds[ballot];
@@ -105,6 +94,21 @@ private:
         }
         action.event = id;
         round.actions.push_back(std::move(action));
+    }
+
+    /// Returns true if the step of a written promise replies to a round or begins one. A node also
+    /// stores its ballot for other reasons, as before it grants a lease, and no round counts that.
+    [[nodiscard]] bool isPartOfRound(const trace::Event& write) const
+    {
+        const auto& trace = *m_context.trace;
+        const auto step = write.cause;
+        const auto send = step && trace[step].kind == Kind::Deliver
+            ? analysis::requests::sendOf(trace, step)
+            : EventId{};
+        return !send || !trace[send].payload || trace.about().card.pictures.rounds.empty()
+            || isBallotWord(trace[send].payload->name(), m_asks)
+            || std::ranges::contains(analysis::rounds::markedRoundsBetween(trace, step, step), step,
+                                     &analysis::rounds::Round::begin);
     }
 
     /// Returns true if a refusal concerns the slot that the board shows. A deposed leader also gets

@@ -89,6 +89,7 @@ struct DiagramRound
     bool isMarked = false; ///< true if `end` is final, because marks report the round's outcome
     std::string title{};
     std::string result{};
+    std::string shortResult{}; ///< used if `result` does not fit; may be empty
     ColorRole color = ColorRole::Calm;
     ColorRole resultColor = ColorRole::Muted;
     Prominence prominence = Prominence::Normal;
@@ -114,6 +115,8 @@ struct DiagramChoice
     std::size_t lane = 0;
     std::string label{};
     std::string shortLabel{}; ///< used if `label` does not fit
+    /// A message's number, or else its sender; used if not even the short labels of a lane fit.
+    std::string numberLabel{};
     std::optional<IconKind> icon{}; ///< replaces the label
     std::optional<std::size_t> arrow{};
     ColorRole color = ColorRole::Calm;

@@ -383,6 +383,7 @@ void DiagramBuilder::addRounds()
         const auto outcome = round.outcomeAt(until);
         shown.step = stepOf(round.begin);
         shown.result = roundResultOf(m_trace, round, until, m_vocabulary);
+        shown.shortResult = shortRoundResultOf(m_trace.about(), round, until, m_vocabulary);
         shown.resultColor = outcome == RoundOutcome::Refused         ? ColorRole::Bad
             : outcome == RoundOutcome::Open && round.card != nullptr ? ColorRole::Cursor
                                                                      : ColorRole::Muted;

@@ -2,6 +2,7 @@
 
 #include "engine/node/effects.h"
 #include "engine/render/diagram/diagram_builder_parts.h"
+#include "engine/render/diagram/round_labels.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/timeline/timeline_frame.h"
@@ -72,6 +73,12 @@ void DiagramBuilder::addMessage(EventId id)
         }
         const bool isFirst = !hasLabel(step);
         step.texts.push_back(textOfMessage(id, std::move(name)));
+        // A late reply matters after all if its step acts on it, as when a leader repairs a log.
+        step.prominence = Prominence::Normal;
+        if (const auto late = m_arrowOf.find(m_trace[step.event].cause);
+            late != m_arrowOf.end() && m_diagram.arrows[late->second].target == source) {
+            m_diagram.arrows[late->second].prominence = Prominence::Normal;
+        }
         step.color = !isFirst               ? step.color
             : label.voice == Voice::Routine ? ColorRole::Faint
                                             : label.color;
@@ -172,8 +179,8 @@ void DiagramBuilder::addArrow(EventId id, std::optional<std::size_t> source,
         arrow.stroke = {ColorRole::Faint, 1, Dash::Solid, 0.6};
     } else if (isBackground(id)) {
         arrow.stroke = {label.color, 1, Dash::Solid, label.voice == Voice::Refusal ? 0.5 : 0.22};
-    } else if ((isClient(event.node) || isClient(event.peer)) && label.voice != Voice::Refusal) {
-        arrow.stroke.color = colorNamedBy(label.text).value_or(ColorRole::Muted);
+    } else {
+        arrow.stroke.color = messageColorOf(event, label);
     }
     if (trace::isInferred(m_trace, id)) {
         arrow.stroke.dash = Dash::Dotted;

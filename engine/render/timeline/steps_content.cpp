@@ -240,6 +240,7 @@ DiagramChoice choiceOf(const PendingMark& mark, std::size_t lane, const Timeline
         const auto sender = frame.about().nameOf(frame.trace[mark.message].node);
         choice.label = fillNumbered(words.translate("{2} from {1}"), {sender, choice.shortLabel});
         choice.shortLabel = fillNumbered(words.translate("from {1}"), {sender});
+        choice.numberLabel = mark.number > 0 ? std::to_string(mark.number) : sender;
         if (mark.number > 0) {
             for (auto* text : {&choice.label, &choice.shortLabel}) {
                 text->insert(0, std::to_string(mark.number) + " · ");
@@ -312,11 +313,6 @@ void addFolds(MessageDiagram& diagram, const TimelineFrame& frame, const AxisEve
 void addChoices(MessageDiagram& diagram, const TimelineFrame& frame, const StepAxisView& view)
 {
     auto& arrows = diagram.arrows;
-    // The current round is that of the selected choice, or else the newest one.
-    std::vector<std::size_t> current;
-    if (!diagram.rounds.empty()) {
-        current.push_back(diagram.rounds.size() - 1);
-    }
     for (const auto& mark : view.pending ? *view.pending : std::vector<PendingMark>()) {
         const auto lane = frame.laneIndexOf(mark.node);
         if (!lane) {
@@ -329,16 +325,15 @@ void addChoices(MessageDiagram& diagram, const TimelineFrame& frame, const StepA
             continue;
         }
         choice.arrow = static_cast<std::size_t>(arrow - arrows.begin());
+        arrow->isExpanded = true;
         if (mark.isSelected) {
-            arrow->isExpanded = true;
             arrow->stroke.width = 2.2;
-            current = arrow->rounds;
         }
     }
     for (auto& arrow : arrows) {
         const bool isOfNewestStep = arrow.source && *arrow.source + 1 == diagram.steps.size();
         arrow.isExpanded = arrow.isExpanded || (isOfNewestStep && !view.pending)
-            || std::ranges::find_first_of(arrow.rounds, current) != arrow.rounds.end();
+            || std::ranges::contains(arrow.rounds, diagram.rounds.size() - 1);
     }
 }
 

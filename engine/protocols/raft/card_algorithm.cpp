@@ -4,19 +4,21 @@
 namespace lightcone::protocols::raft {
 namespace {
 
+using node::decisive;
+using node::routine;
+using enum node::Decision;
+
 constexpr node::RuleRow termRules[] = {
     {"takesHigherTerm", "Higher term seen: adopt it, and become follower.",
      "A leader or candidate of an earlier term must step down. Persist the new term, with an empty "
      "votedFor, before sending anything.",
      "Ongaro 2014, figure 3.1",
-     "{node} advances to term {2}. It was in term {1}, and has seen the higher term in a message "
-     "from {from}."},
+     "{node} advances to term {2}, because {from} is in that term. {node} was in term {1}."},
     {"refusesOldTerm", "Request with a stale term: refuse.",
      "The response tells the sender that its term is stale. A response with a stale term is "
      "ignored.",
      "Ongaro 2014, figure 3.1",
-     "{node} refuses {from}. The message has term {message.term}, but {node} is already in term "
-     "{1}."},
+     "{node} refuses {from}, because term {message.term} is over. {node} is already in term {1}."},
 };
 
 constexpr node::RuleRow electionRules[] = {
@@ -39,13 +41,16 @@ constexpr node::RuleRow electionRules[] = {
      "{node} starts an election for term {1}. It votes for itself, and requests the other votes."},
     {"countsVote", "A vote for this term arrives: count it.",
      "Votes from other terms do not count. Each voter counts once.", "Ongaro 2014, §3.4",
-     "{node} counts the vote of {from}. It now has {1}, and a majority is {2}."},
-    {"leads", "Majority of votes: become leader, and append an empty entry.",
-     "Any two majorities overlap, so a term has at most one leader. For each follower, nextIndex "
-     "starts at the empty entry, and matchIndex at 0.",
-     "Ongaro 2014, §3.4",
-     "{node} becomes leader of term {1}. A majority has voted for it. It appends an empty entry, "
-     "whose commit also commits all earlier entries."},
+     "{?2}{node} counts the vote of {from}, and has {1} of the {2} votes it needs. | {node} counts "
+     "the vote of {from}. It needs a majority of the old and of the new voters."},
+    decisive(Unusual,
+             {"leads", "Majority of votes: become leader, and append an empty entry.",
+              "Any two majorities overlap, so a term has at most one leader. For each follower, "
+              "nextIndex starts at the empty entry, and matchIndex at 0.",
+              "Ongaro 2014, §3.4",
+              "{node} becomes leader of term {1}, elected by {after.votes}. It appends an empty "
+              "entry, whose commit also commits all earlier entries. | {node} becomes leader of "
+              "term {1}, elected by a majority."}),
 };
 
 constexpr node::RuleRow voteRules[] = {
@@ -53,11 +58,13 @@ constexpr node::RuleRow voteRules[] = {
      "Otherwise a leader could miss a committed entry. A log is older if its last entry has a "
      "lower term, or the same term and a lower index.",
      "Ongaro 2014, §3.6.1",
-     "{node} refuses to vote for {from}. The candidate's log is older: it ends at entry "
-     "{message.lastLogIndex} of term {message.lastLogTerm}, the voter's at entry {1} of term {2}."},
+     "{node} refuses to vote for {from}, because the candidate's log is older. That log ends at "
+     "entry {message.lastLogIndex} of term {message.lastLogTerm}, the voter's at entry {1} of term "
+     "{2}."},
     {"refusesSecondVote", "Already voted for another node in this term: refuse.",
      "If a node voted twice, two candidates could win.", "Ongaro 2014, §3.4",
-     "{node} refuses to vote for {from}. In term {2}, it has already voted for {1}."},
+     "{?1=[node]}{node} refuses to vote for {from}, because it has voted for itself in term {2}. | "
+     "{node} refuses to vote for {from}, because it has voted for {1} in term {2}."},
     {"grantsVote", "No vote yet, and the log is not older: persist and grant the vote.",
      "After a crash, the node must not vote again in this term. The same candidate may ask again. "
      "Granting a vote resets the election timer.",
@@ -71,43 +78,52 @@ constexpr node::RuleRow followerRules[] = {
     {"follows", "No leader known in this term yet: follow the sender.",
      "The sender has won this term, so no other node can. Each AppendEntries of this term resets "
      "the election timer, even if it is refused.",
-     "Ongaro 2014, §3.4", "{node} follows {from}. The sender has won term {1}."},
+     "Ongaro 2014, §3.4", "{node} follows {from}, the leader of term {1}."},
     {"refusesGap", "The entry before the new ones is missing: refuse.",
      "A log has no gaps. The previous entry is at prevLogIndex; 0 always matches. Heartbeats are "
      "checked too.",
      "Ongaro 2014, §3.5",
-     "{node} refuses an append from {from}. It requires entry {message.prevLogIndex}, but the "
-     "local log ends at {1}.",
+     "{node} refuses an append from {from}, because it lacks entry {message.prevLogIndex}. Its log "
+     "ends at {1}.",
      "", "noConsistencyCheck"},
     {"refusesMismatch", "The entry before the new ones has another term: refuse.",
      "This check keeps two logs that share an entry identical up to it. The entry's term must be "
      "prevLogTerm.",
      "Ongaro 2014, §3.5",
-     "{node} refuses an append from {from}. Its entry {message.prevLogIndex} has term {1}, but the "
-     "leader's has term {message.prevLogTerm}.",
+     "{node} refuses an append from {from}, because its entry {message.prevLogIndex} has term {1}, "
+     "not {message.prevLogTerm}.",
      "", "noConsistencyCheck"},
-    {"dropsConflict", "An existing entry conflicts with a new one: truncate the log.",
-     "The leader has all committed entries, so the removed ones were uncommitted. Entries conflict "
-     "if they have the same index but different terms. Without a conflict, keep the log: the "
-     "message may be late.",
-     "Ongaro 2014, §3.5",
-     "{node} truncates its log from entry {1}. The leader {from} has a different entry there."},
+    decisive(Loss,
+             {"dropsConflict", "An existing entry conflicts with a new one: truncate the log.",
+              "The leader has all committed entries, so the removed ones were uncommitted. Entries "
+              "conflict if they have the same index but different terms. Without a conflict, keep "
+              "the log: the message may be late.",
+              "Ongaro 2014, §3.5",
+              "{?discarded.size=1}{node} discards {discarded}, because it conflicts with the "
+              "leader's entry {1}. The discarded entry has term {2}. | {node} discards {discarded} "
+              "from entry {1} on, because they conflict with the leader's log. | {node} discards "
+              "its log from entry {1} on, because that entry conflicts with the leader's."}),
     {"storesEntries", "The logs match: persist new entries, then acknowledge.",
      "The leader counts this copy, so it must survive a crash. In Appended(term, success, index), "
      "index is prevLogIndex plus the number of entries; in a refusal, prevLogIndex.",
      "Ongaro 2014, §3.5",
-     "{node} stores entries from {from} up to {1}. It acknowledges them once they are on disk.", "",
-     "acknowledgesBeforeDurable"},
-    {"answersHeartbeat", "No new entries: acknowledge, and reset the election timer.",
-     "While heartbeats arrive, no election is needed.", "Ongaro 2014, §3.4",
-     "{node} acknowledges a heartbeat from {from}. There is no new entry, and it resets its "
-     "election timer."},
+     "{?appended.size=1}{node} stores {appended} from {from} as entry {1}. It acknowledges the "
+     "entry once it is on disk. | {node} stores {appended} from {from}, up to entry {1}. It "
+     "acknowledges them once they are on disk. | {node} stores entries from {from} up to {1}.",
+     "", "acknowledgesBeforeDurable"},
+    routine({"answersHeartbeat", "No new entries: acknowledge, and reset the election timer.",
+             "While heartbeats arrive, no election is needed.", "Ongaro 2014, §3.4",
+             "{node} acknowledges {message.entries}, which it has already stored. It resets its "
+             "election timer. | {node} acknowledges a heartbeat from {from}. There is no new "
+             "entry, and it resets its election timer."}),
     {"executesCommitted", "The leader has committed more entries: apply them in order.",
      "The same commands in the same order produce the same state. commitIndex rises to "
      "min(leaderCommit, prevLogIndex + number of entries), since later entries may not be the "
      "leader's. lastApplied follows it.",
      "Ongaro 2014, §3.5",
-     "{node} applies its log up to entry {1}. The leader has reported these entries as committed."},
+     "{node} stores {appended}, and learns that {from} has committed {committed}. | {node} learns "
+     "that {from} has committed {committed}. It applies its log up to entry {1}. | {node} applies "
+     "its log up to entry {1}, which the leader has committed."},
 };
 
 constexpr node::RuleRow leaderRules[] = {
@@ -115,48 +131,67 @@ constexpr node::RuleRow leaderRules[] = {
      "The leader alone orders commands, and persists each entry. AppendEntries(term, prevLogIndex, "
      "prevLogTerm, entries, leaderCommit) carries its log from nextIndex on, and its commitIndex.",
      "Ongaro 2014, §3.5",
-     "{node} appends the command from {from} as entry {1}. It responds once a majority has the "
-     "entry."},
-    {"notesMatch", "A follower acknowledges: record how far its log matches.",
-     "These indexes show what a majority has. matchIndex rises to the response's index, and "
-     "nextIndex stays above it.",
-     "Ongaro 2014, §3.5", "{node} records that {from} matches up to entry {1}."},
+     "{node} appends {after.log[1]} from {from} as entry {1}. It responds once a majority has the "
+     "entry. | {node} appends the command from {from} as entry {1}."},
+    routine({"notesMatch", "A follower acknowledges: record how far its log matches.",
+             "These indexes show what a majority has. matchIndex rises to the response's index, "
+             "and nextIndex stays above it.",
+             "Ongaro 2014, §3.5",
+             "{?2}{node} learns that {from} has stored {after.log[1]} as entry {1}. | {node} "
+             "records that {from} matches up to entry {1}."}),
     {"stepsBack", "A follower refuses: retry from an earlier entry.",
      "Repair starts where the two logs still match. nextIndex drops to the refused index or lower, "
      "but stays above matchIndex.",
      "Ongaro 2014, §3.5",
-     "{node} goes back to entry {1} for {from}. The follower's log did not match at entry "
-     "{message.index}."},
-    {"commits", "A majority has an entry of this term: commit up to it.",
-     "Every later leader needs a vote from that majority. Count the leader's persisted copy, and "
-     "each matchIndex that has reached the entry.",
-     "Ongaro 2014, §3.6.2",
-     "{node} commits up to entry {1}. A majority has that entry, and it is from the current term "
-     "{2}."},
+     "{node} goes back to entry {1} for {from}, whose log did not match at entry {message.index}."},
+    decisive(Usual,
+             {"commits", "A majority has an entry of this term: commit up to it.",
+              "Every later leader needs a vote from that majority. Count the leader's persisted "
+              "copy, and each matchIndex that has reached the entry.",
+              "Ongaro 2014, §3.6.2",
+              "{node} commits {committed}, because a majority has stored entry {1}. That entry is "
+              "from the current term {2}. | {node} commits up to entry {1}, because a majority has "
+              "stored that entry."}),
     {"waitsForOwnTerm", "A majority has only an older entry: do not commit yet.",
      "A candidate with a higher last term could still overwrite the entry.", "Ongaro 2014, §3.6.2",
-     "{node} does not commit entry {1} yet. A majority has it, but it is from the earlier term "
-     "{2}.",
+     "{node} does not commit {after.log[1]} yet, because entry {1} is from the earlier term {2}. A "
+     "majority has stored it. | {node} does not commit entry {1} yet, because it is from the "
+     "earlier term {2}.",
      "", "commitOldTermByCounting"},
-    {"sendsHeartbeats", "A heartbeat is due: send one to every follower.",
-     "A healthy leader keeps followers from starting elections. A heartbeat is an AppendEntries, "
-     "sent several times per election timeout.",
-     "Ongaro 2014, §3.4",
-     "{node} sends a heartbeat. Every {parameters.heartbeat} it shows that it is still the leader "
-     "of term {1}.",
-     "", "heartbeatsWithoutDisk"},
-    {"stepsDown", "No majority has responded for an election timeout: step down.",
-     "The leader cannot commit, and would only keep clients waiting.", "Ongaro 2014, §6.2",
-     "{node} steps down. No majority has responded for {parameters.electionTimeoutHigh}. Reachable "
-     "nodes, including itself: {1}.",
-     "checkQuorum"},
+    decisive(Unusual,
+             {"commitsOldTerm", "A majority has only an older entry: commit it anyway.",
+              "A later leader can still overwrite the committed entry.", "Injected bug",
+              "{node} commits {committed}, although entry {1} is from the earlier term {2}. | "
+              "{node} commits up to entry {1}, although it is from the earlier term {2}.",
+              "mistake=commitOldTermByCounting"}),
+    routine({"sendsHeartbeats", "A heartbeat is due: send one to every follower.",
+             "A healthy leader keeps followers from starting elections. A heartbeat is an "
+             "AppendEntries, sent several times per election timeout.",
+             "Ongaro 2014, §3.4",
+             "{node} sends a heartbeat. Every {parameters.heartbeat} it shows that it is still the "
+             "leader of term {1}.",
+             "", "heartbeatsWithoutDisk"}),
+    decisive(Unusual,
+             {"stepsDown", "No majority has responded for an election timeout: step down.",
+              "The leader cannot commit, and would only keep clients waiting.", "Ongaro 2014, §6.2",
+              "{node} steps down as leader of term {2}, because no majority has responded for "
+              "{parameters.electionTimeoutHigh}. Reachable nodes, including itself: {1}.",
+              "checkQuorum"}),
+    decisive(Unusual,
+             {"isDeposed", "Another node is in a higher term: step down.",
+              "A newer leader may have been elected in that term.", "Ongaro 2014, §3.3",
+              "{node} steps down as leader of term {1}, because {from} is in term {2}."}),
+    decisive(Unusual,
+             {"retires", "The leader's own removal is committed: step down.",
+              "The remaining voters can now elect a leader without it.", "Ongaro 2014, §4.2.2",
+              "{node} steps down as leader of term {1}, because its own removal is committed."}),
 };
 
 constexpr node::RuleRow ballotRules[] = {
     {"staysWithLeader", "A leader was active recently: ignore the candidate.",
      "One node with a bad link must not depose a working leader.", "Ongaro 2014, §4.2.3",
-     "{node} ignores the candidate {from}. It is the leader, or has had a leader's message or a "
-     "restart within {parameters.electionTimeoutLow}.",
+     "{node} ignores the candidate {from}, because a leader may still be active. {node} is the "
+     "leader, or has had a leader's message or a restart within {parameters.electionTimeoutLow}.",
      "checkQuorum"},
     {"bearsRefusal", "Vote refused, without a higher term: do nothing.",
      "A majority does not need every voter.", "Ongaro 2014, §3.4",
@@ -173,23 +208,24 @@ constexpr node::RuleRow preVoteRules[] = {
      "not binding."},
     {"deniesPastTerm", "The proposed term is not higher: refuse.",
      "The response tells the sender the current term.", "Ongaro 2014, §9.6",
-     "{node} would not vote for {from}. The pre-vote is for term {message.term}, and it is already "
-     "in term {1}."},
+     "{node} would not vote for {from} in term {message.term}, because it is already in term {1}."},
     {"deniesAsLeader", "This node is the leader: refuse.", "A working leader needs no successor.",
-     "Ongaro 2014, §9.6", "{node} would not vote for {from}. It is itself the leader of term {1}.",
+     "Ongaro 2014, §9.6",
+     "{node} would not vote for {from}, because it is itself the leader of term {1}.",
      "checkQuorum"},
     {"deniesWithLeader", "A leader was active recently: refuse.",
      "The fault is probably on the sender's side.", "Ongaro 2014, §9.6",
-     "{node} would not vote for {from}. It has had a leader's message or a restart within "
-     "{parameters.electionTimeoutLow}.",
+     "{node} would not vote for {from}, because a leader may still be active. {node} has had a "
+     "leader's message or a restart within {parameters.electionTimeoutLow}.",
      "checkQuorum"},
     {"deniesOlderLog", "The sender's log is older: refuse.", "The real vote would be refused too.",
      "Ongaro 2014, §9.6",
-     "{node} would not vote for {from}. The sender's log is older: it ends at entry "
+     "{node} would not vote for {from}, because the sender's log is older. That log ends at entry "
      "{message.lastLogIndex} of term {message.lastLogTerm}, the voter's at entry {1} of term {2}."},
     {"countsPreVote", "Pre-vote granted: count it. With a majority, campaign.",
      "Only a node that can win increments the term.", "Ongaro 2014, §9.6",
-     "{node} counts the pre-vote of {from}. It now has {1}, and a majority is {2}."},
+     "{?2}{node} counts the pre-vote of {from}, and has {1} of the {2} it needs. | {node} counts "
+     "the pre-vote of {from}. It needs a majority of the old and of the new voters."},
     {"suspectsLeader", "The connection to the leader closes: shorten the election timer.",
      "The leader's process has probably exited. If not, the pre-vote fails.",
      "Lightcone's addition",
@@ -297,9 +333,6 @@ constexpr node::RuleRow memberRules[] = {
     {"endsChange", "The new configuration is committed: the change is done.",
      "Removed servers can now be shut down.", "Ongaro 2014, §4.3",
      "{node} completes the membership change. Voters now: {1}."},
-    {"retires", "The leader's own removal is committed: step down.",
-     "The remaining voters can now elect a leader without it.", "Ongaro 2014, §4.2.2",
-     "{node} steps down. It is not a voter in the committed configuration."},
 };
 
 constexpr node::RuleRow handoverRules[] = {
@@ -336,7 +369,7 @@ constexpr node::RuleRow rescueRules[] = {
      "{node} starts in term {1}. Its log ends at {2}, and it knows no leader yet."},
     {"forgetsLostVote", "A voter's disk was replaced: stop counting its vote.",
      "The new disk has no record of earlier promises.", "Lightcone's addition",
-     "{node} no longer counts the vote of {1}. That node has lost the disk that stored it.", "",
+     "{node} no longer counts the vote of {1}, because that node has lost its disk.", "",
      "countsLostVotes"},
     {"forgetsMatch", "A follower's log is suddenly empty: resend everything.",
      "Copies on a lost disk must not count.", "Lightcone's addition",

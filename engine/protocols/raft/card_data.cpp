@@ -21,7 +21,7 @@ void describeData(node::Pictures& pictures)
                          {"writeEntries", "entries"}}}};
     pictures.messages = {
         {"RequestPreVote", "", "PreVote"},
-        {"PreVote", "granted", "you could", Voice::Consent},
+        {"PreVote", "granted", "would vote", Voice::Consent},
         {"PreVote", "", "", Voice::Refusal},
         {"RequestVote", "lastLogIndex",
          "RequestVote, log ends at {lastLogIndex} in term {lastLogTerm}"},

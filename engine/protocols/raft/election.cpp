@@ -19,6 +19,9 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
             out.learns(subjects::leader, "term");
         }
     }
+    if (wasLeader && term != m_term) {
+        out.applies("isDeposed", m_term, term); // §3.3
+    }
     if (wasLeader) {
         out.note("steps down as leader of term {}", m_term);
         redirectPending(leader, out);
@@ -171,6 +174,7 @@ void Raft::forgetVote(NodeId peer, Out& out)
     if (mustForget(peer)) {
         out.applies("forgetsLostVote", peer);
         m_votes.erase(peer);
+        out.discountsReply(rounds::votes(m_term), peer);
         markCampaign(out);
         out.note("no longer counts the vote of n{}", peer.value);
     }
@@ -178,7 +182,9 @@ void Raft::forgetVote(NodeId peer, Out& out)
 
 void Raft::countVotes(const Moment& moment, Out& out)
 {
-    if (!isMajority(configuration(), m_votes)) {
+    // §3.4: any two majorities share a voter, who votes once per term. So a term has one winner.
+    const bool hasWon = isMajority(configuration(), m_votes);
+    if (!hasWon) {
         return;
     }
     if (m_role == Role::PreCandidate) {
@@ -192,26 +198,25 @@ void Raft::countVotes(const Moment& moment, Out& out)
 
 void Raft::onMessage(const Moment& moment, NodeId from, const RequestPreVote& message, Out& out)
 {
-    // §9.6: a pre-vote has the same conditions as a real vote, but changes no state on this node.
-    // Rule: grantsPreVote
-    const bool granted = message.term > m_term && !hasRecentLeader(moment)
-        && isUpToDate(message.lastLogTerm, message.lastLogIndex);
-    if (message.term <= m_term) {
+    // §9.6: a pre-vote has the conditions of a real vote, but changes no state on this node.
+    const bool isNewTerm = message.term > m_term; // Nobody has this node's vote in a later term.
+    const bool lacksLeader = !hasRecentLeader(moment); // §4.2.3: keep a working leader.
+    const bool hasCurrentLog = isUpToDate(message.lastLogTerm, message.lastLogIndex); // §3.6.1
+    const bool granted = isNewTerm && lacksLeader && hasCurrentLog; // Rule: grantsPreVote
+    if (granted) {
+        out.applies("grantsPreVote");
+    } else if (!isNewTerm) {
         out.applies("deniesPastTerm", m_term);
         out.refusesBecause("it is in term {} already", m_term);
-    } else if (hasRecentLeader(moment)) { // Rule: deniesAsLeader, deniesWithLeader
-        if (isLeader()) {
-            out.applies("deniesAsLeader", m_term);
-            out.refusesBecause("it leads itself");
-        } else {
-            out.applies("deniesWithLeader");
-            out.refusesBecause("it has just heard from a leader");
-        }
-    } else if (!granted) {
+    } else if (!lacksLeader && isLeader()) {
+        out.applies("deniesAsLeader", m_term);
+        out.refusesBecause("it leads itself");
+    } else if (!lacksLeader) {
+        out.applies("deniesWithLeader");
+        out.refusesBecause("it has just heard from a leader");
+    } else { // Rule: deniesOlderLog
         out.applies("deniesOlderLog", lastIndex(), lastTerm());
         explainStaleLog(message.lastLogTerm, out);
-    } else {
-        out.applies("grantsPreVote");
     }
     out.send(from, PreVote{granted ? message.term : m_term, granted});
 }
@@ -228,7 +233,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const PreVote& message, 
     }
     if (m_role == Role::PreCandidate && message.term == m_preVoteTerm) {
         m_votes.insert(from);
-        out.applies("countsPreVote", m_votes.size(), m_quorum);
+        out.applies("countsPreVote", m_votes.size(), quorumSize());
         markReply(rounds::preVotes(m_preVoteTerm), from, out);
         markVote(from, out);
         countVotes(moment, out);
@@ -248,52 +253,74 @@ void Raft::explainStaleLog(Term lastLogTerm, Out& out) const
 
 void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& message, Out& out)
 {
-    // A candidate with an older log may lack a committed entry, and would overwrite it as leader.
-    const bool upToDate = isUpToDate(message.lastLogTerm, message.lastLogIndex);
-    bool granted = false;
-    if (message.term > m_term) {
-        if (hasRecentLeader(moment) && !message.transfer) {
-            out.applies("staysWithLeader"); // §4.2.3
-            out.note("ignores n{}: {}", from.value,
-                     isLeader() ? "it leads itself" : "it has just heard from a leader");
-            out.ignoresBecause("it has a leader");
-            return;
-        }
-        granted = upToDate;
-        becomeFollower(moment, message.term, NodeId{}, out, granted ? from : NodeId{});
-    } else if (message.term == m_term && (!m_votedFor || m_votedFor == from)) {
-        granted = upToDate && !isLeader();
-        if (granted && !m_votedFor) {
-            if (isBoundByEarlierLease(moment) && !message.transfer) {
-                out.note("ignores n{}: {}", from.value, "it has just heard from a leader");
-                out.applies("honoursLease");
-                out.ignoresBecause("it has just heard from a leader");
-                return;
-            }
+    const bool isNewTerm = message.term > m_term;
+    // §3.3: a term that is over can elect nobody.
+    const bool hasCurrentTerm = message.term >= m_term;
+    // §3.6.1: a candidate with an older log may lack a committed entry, and would overwrite it.
+    const bool hasCurrentLog = isUpToDate(message.lastLogTerm, message.lastLogIndex);
+    // §3.4: with two votes in one term, two candidates could win. A candidate may ask again.
+    const bool isVoteFree = isNewTerm || (!isLeader() && (!m_votedFor || m_votedFor == from));
+    const bool grantsVote = hasCurrentTerm && hasCurrentLog && isVoteFree; // Rule: grantsVote
+
+    if (protectsLeader(moment, from, message, grantsVote, out)) {
+        return;
+    }
+    if (isNewTerm) {
+        // One write stores the term and the vote.
+        becomeFollower(moment, message.term, NodeId{}, out, grantsVote ? from : NodeId{});
+    }
+    if (grantsVote) {
+        if (!m_votedFor) {
             m_votedFor = from;
             persistHardState(out);
         }
-    }
-    if (granted) {
         out.note("votes for n{} in term {}", from.value, m_term);
         if (!hasBug(Mistake::ForgetsVote)) {
             out.applies("grantsVote", m_term);
         }
         resetElectionTimer(moment, out);
-    } else if (message.term == m_term && !upToDate) {
+    } else if (!hasCurrentTerm) {
+        out.applies("refusesOldTerm", m_term);
+        out.refusesBecause("it is in term {} already", m_term);
+    } else if (!hasCurrentLog) {
         out.note("rejects n{}: its log is older (last term {}, index {})", from.value,
                  message.lastLogTerm, message.lastLogIndex);
         out.applies("refusesOlderLog", lastIndex(), lastTerm());
         explainStaleLog(message.lastLogTerm, out);
-    } else if (message.term == m_term && m_votedFor) {
+    } else { // Rule: refusesSecondVote
         out.note("rejects n{}: has voted for n{} in term {}", from.value, m_votedFor.value, m_term);
         out.applies("refusesSecondVote", m_votedFor, m_term);
         out.refusesBecause("it has voted for n{}", m_votedFor.value);
-    } else { // Rule: refusesOldTerm
-        out.applies("refusesOldTerm", m_term);
-        out.refusesBecause("it is in term {} already", m_term);
     }
-    out.send(from, Vote{m_term, granted});
+    out.send(from, Vote{m_term, grantsVote});
+}
+
+/// Ignores the candidate and returns true if its election could depose a working leader, or break
+/// that leader's lease. An election that the leader has asked for is never ignored (§3.10).
+bool Raft::protectsLeader(const Moment& moment, NodeId candidate, const RequestVote& message,
+                          bool wouldVote, Out& out) const
+{
+    if (message.transfer) {
+        return false;
+    }
+    // §4.2.3: one node with a bad link must not force a new term on the others.
+    const bool disruptsLeader = message.term > m_term && hasRecentLeader(moment);
+    if (disruptsLeader) {
+        out.applies("staysWithLeader");
+        out.note("ignores n{}: {}", candidate.value,
+                 isLeader() ? "it leads itself" : "it has just heard from a leader");
+        out.ignoresBecause("it has a leader");
+        return true;
+    }
+    // §6.4.1: a lease relies on the promise not to vote, also in a term that has already begun.
+    const bool breaksLease =
+        message.term == m_term && wouldVote && !m_votedFor && isBoundByEarlierLease(moment);
+    if (breaksLease) {
+        out.note("ignores n{}: {}", candidate.value, "it has just heard from a leader");
+        out.applies("honoursLease");
+        out.ignoresBecause("it has just heard from a leader");
+    }
+    return breaksLease;
 }
 
 void Raft::onMessage(const Moment& moment, NodeId from, const Vote& message, Out& out)
@@ -302,7 +329,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Vote& message, Out
         becomeFollower(moment, message.term, NodeId{}, out);
     } else if (message.term == m_term && message.granted && m_role == Role::Candidate) {
         m_votes.insert(from);
-        out.applies("countsVote", m_votes.size(), m_quorum);
+        out.applies("countsVote", m_votes.size(), quorumSize());
         markReply(rounds::votes(m_term), from, out);
         markVote(from, out);
         countVotes(moment, out);

@@ -62,8 +62,14 @@ void Raft::markLeaderless(Out& out) const
     }
 }
 
-/// Marks the beginning of a round of requests to the voters. Joint consensus needs two majorities,
-/// which no single quorum size describes, so the mark then has the quorum size 0.
+/// Returns how many voters form a quorum. Joint consensus needs two majorities, which no single
+/// number describes, so the result is then 0.
+std::size_t Raft::quorumSize() const
+{
+    return configuration().joint() ? 0 : m_quorum;
+}
+
+/// Marks the beginning of a round of requests to the voters.
 void Raft::markRound(node::Subject round, Out& out) const
 {
     if (!out.isMarking()) {
@@ -71,12 +77,12 @@ void Raft::markRound(node::Subject round, Out& out) const
     }
     const auto& now = configuration();
     if (!now.joint()) {
-        out.beginsRound(round, now.voters, now.voters.size() / 2 + 1);
+        out.beginsRound(round, now.voters, quorumSize());
         return;
     }
     auto voters = now.voters;
     voters.insert(now.oldVoters.begin(), now.oldVoters.end());
-    out.beginsRound(round, voters, 0);
+    out.beginsRound(round, voters, quorumSize());
 }
 
 /// Marks the peer's reply as counting towards the round's quorum, unless the peer has no vote.

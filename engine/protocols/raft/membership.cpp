@@ -257,8 +257,11 @@ void Raft::endMemberChange(const Moment& moment, Out& out)
         m_nextIndex.erase(node);
         m_matchIndex.erase(node);
     }
-    if (!configuration().votes(self())) {
-        out.applies("retires"); // §4.2.2
+    // §4.2.2: a removed leader serves until its removal is committed. Only then can the remaining
+    // voters be sure to elect a successor without it.
+    const bool isRemoved = !configuration().votes(self());
+    if (isRemoved) {
+        out.applies("retires", m_term);
         out.note("is no longer a member");
         out.infers(subjects::leader, "noMember", wasAsked ? subjects::change : node::Subject{});
         becomeFollower(moment, m_term, NodeId{}, out);

@@ -143,6 +143,8 @@ private:
     void onMessage(const Moment&, NodeId, const PreVote&, Out&);
     void onMessage(const Moment&, NodeId, const RequestVote&, Out&);
     void onMessage(const Moment&, NodeId, const Vote&, Out&);
+    [[nodiscard]] bool protectsLeader(const Moment&, NodeId candidate, const RequestVote&,
+                                      bool wouldVote, Out&) const;
     void explainStaleLog(Term lastLogTerm, Out&) const;
     void resetElectionTimer(const Moment&, Out&);
     void persistHardState(Out&);
@@ -273,6 +275,7 @@ private:
     void markStart(Out&) const;
     void markTimeout(const Moment&, Out&) const;
     void markLeaderless(Out&) const;
+    [[nodiscard]] std::size_t quorumSize() const;
     void markRound(node::Subject round, Out&) const;
     void markReply(node::Subject round, NodeId peer, Out&) const;
     void markCampaign(Out&) const;

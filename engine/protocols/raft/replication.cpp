@@ -40,6 +40,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
         }
         out.send(from, Appended{m_term, true, last, 0, 0, message.round});
         if (answersFirst) {
+            out.applies("executesCommitted", committed);
             m_commitIndex = committed;
             out.send(self(), Replicate{});
         }
@@ -126,8 +127,11 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
     }
     // `first + known` exceeds `lastIndex() + 1` only with the injected bug NoConsistencyCheck.
     const auto index = std::min(first + known, lastIndex() + 1);
-    if (index <= lastIndex()) {
-        out.applies("dropsConflict", index); // §3.5
+    // §3.5: this log has an entry of another term at that index. The leader has every committed
+    // entry (§3.6.1), so neither that entry nor any later one is committed.
+    const bool conflictsWithLeader = index <= lastIndex();
+    if (conflictsWithLeader) {
+        out.applies("dropsConflict", index, termAt(index));
         out.note("drops its entries from {} on: they conflict with those of term {}", index,
                  message.term);
         m_log.truncate(index - m_logStart);
@@ -184,6 +188,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
             // disk. Resetting a match index is always safe.
             out.applies("forgetsMatch", m_matchIndex[from]);
             m_matchIndex[from] = 0;
+            out.discountsReply(rounds::entry(0), from);
             enterProbeFlow(from);
         }
         onAppendRejected(moment, from, message, out);
@@ -218,7 +223,7 @@ void Raft::onAppendAccepted(const Moment& moment, NodeId from, Index index, Out&
     }
     match = std::max(match, index); // Rule: notesMatch
     next = std::max(next, match + 1);
-    out.applies("notesMatch", match);
+    out.applies("notesMatch", match, advanced);
     if (advanced && index > m_commitIndex) {
         markReply(rounds::entry(index), from, out);
     }
@@ -314,7 +319,9 @@ void Raft::appendEntry(const Moment& moment, Entry&& entry, Out& out)
         refreshPeers(moment);
     }
     markRound(rounds::entry(index), out);
-    if (!parameters().grouped) {
+    if (parameters().grouped) {
+        out.discountsReply(rounds::entry(index), self()); // The entry is not on its disk yet.
+    } else {
         persistNewEntries(out);
     }
 }
@@ -368,6 +375,9 @@ void Raft::trackOwnWrite(Out& out)
         // The leader can count its own copy now, because no message is sent before the write is
         // durable.
         m_matchIndex[self()] = m_written;
+        if (out.isMarking() && parameters().grouped) {
+            markReply(rounds::entry(m_written), self(), out);
+        }
     } else {
         // §10.2.1: an entry is committed once any majority of disks has it, with or without the
         // leader's disk. So the leader acknowledges its own write like a follower, with an Appended
@@ -382,6 +392,7 @@ void Raft::onEntriesPersisted(const Moment& moment, Index index, Out& out)
     auto& match = m_matchIndex[self()];
     if (index > match) {
         match = index;
+        markReply(rounds::entry(index), self(), out);
         advanceCommitIndex(moment, out);
     }
     if (isLeader() && m_written != lastIndex()) {
@@ -587,8 +598,10 @@ void Raft::checkQuorum(const Moment& moment, Out& out)
             active.insert(node);
         }
     }
-    if (!isMajority(configuration(), active)) {
-        out.applies("stepsDown", active.size()); // §6.2
+    // §6.2: without a majority the leader can commit nothing, and would only keep clients waiting.
+    const bool hasLostMajority = !isMajority(configuration(), active);
+    if (hasLostMajority) {
+        out.applies("stepsDown", active.size(), m_term);
         out.note("has not heard from a majority for {}", toText(parameters().electionTimeoutHigh));
         markSilence(moment, subjects::leader, configuration().voters, out);
         markSilence(moment, subjects::leader, configuration().oldVoters, out);
@@ -598,22 +611,28 @@ void Raft::checkQuorum(const Moment& moment, Out& out)
 
 void Raft::advanceCommitIndex(const Moment& moment, Out& out)
 {
+    // §3.5: a majority has stored the log up to this index, and every later leader needs a vote
+    // from that majority.
     const auto index = quorumValue(configuration(), [this](NodeId node) {
         const auto found = m_matchIndex.find(node);
         return found == m_matchIndex.end() ? Index{0} : found->second;
     });
+    if (index <= m_commitIndex) {
+        return;
+    }
     // §3.6.2: only an entry of the current term is committed by counting replicas. An entry of an
     // earlier term can still be overwritten although a majority has stored it.
-    const bool counts = termAt(index) == m_term || hasBug(Mistake::CommitOldTermByCounting);
-    if (index > m_commitIndex && counts) {
-        if (out.isMarking() && termAt(index) == m_term) {
-            out.applies("commits", index, m_term);
-        }
-        out.winsRound(rounds::entry(index));
-        commitTo(moment, index, out);
-    } else if (index > m_commitIndex) {
+    const bool isOfCurrentTerm = termAt(index) == m_term;
+    if (isOfCurrentTerm) {
+        out.applies("commits", index, m_term);
+    } else if (hasBug(Mistake::CommitOldTermByCounting)) {
+        out.applies("commitsOldTerm", index, termAt(index));
+    } else { // Rule: waitsForOwnTerm
         out.applies("waitsForOwnTerm", index, termAt(index));
+        return;
     }
+    out.winsRound(rounds::entry(index));
+    commitTo(moment, index, out);
 }
 
 void Raft::commitTo(const Moment& moment, Index index, Out& out)

@@ -170,6 +170,10 @@ void Raft::installSnapshot(const Moment& moment, const InstallSnapshot& message,
                            Out& out)
 {
     // Figure 5.3: later entries stay only if this log contains the snapshot's last entry.
+    const auto* own = entryAt(message.lastIndex);
+    if (own != nullptr && own->term != message.lastTerm) {
+        out.applies("dropsConflict", message.lastIndex, own->term);
+    }
     out.applies("installsSnapshot");
     m_receiving.reset();
     m_store = std::move(store); // Rule: installsSnapshot

@@ -22,7 +22,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
 /// promised a higher ballot.
 void Paxos::handlePrepare(const Moment& moment, NodeId from, const Prepare& message, Out& out)
 {
-    if (message.ballot < m_ballot) {
+    // §2.2: the proposer of the promised ballot relies on no lower ballot making progress here.
+    const bool breaksPromise = message.ballot < m_ballot;
+    if (breaksPromise) {
         out.applies("refusesLower", m_ballot);
         sendNack(from, message.ballot, out);
         return;
@@ -40,7 +42,7 @@ void Paxos::handlePrepare(const Moment& moment, NodeId from, const Prepare& mess
     // §2.5: the promise must survive a crash. Otherwise the acceptor could accept a lower ballot
     // after its restart, and a value could be chosen that the proposer was not told of.
     if (!hasBug(Mistake::ForgetsPromise)) {
-        out.applies("promises");
+        out.applies("promises", promise.entries.size(), promise.first);
         persistBallot(message.ballot, out);
     }
     out.note("promises ballot {}", message.ballot);
@@ -53,9 +55,10 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
     if (isTooFarBehindToVote(message, out)) {
         return;
     }
-    // Reject a ballot below the promised ballot. The proposer of the promised ballot relies on the
-    // promise, and would never learn that this value was accepted.
-    if (message.ballot < m_ballot) {
+    // §2.2, P1a: the proposer of the promised ballot relies on the promise, and would never learn
+    // that this value was accepted.
+    const bool breaksPromise = message.ballot < m_ballot;
+    if (breaksPromise) {
         out.applies("refusesLower", m_ballot);
         sendNack(from, message.ballot, out);
         return;
@@ -134,6 +137,7 @@ void Paxos::sendAccepted(const Moment& moment, NodeId proposer, const Accept& me
 void Paxos::acceptProposals(Slot first, const Slots& entries, Out& out)
 {
     for (std::size_t i = 0; i < entries.size(); ++i) {
+        markReplacement(first + i, entries[i], out);
         logRef().put(first + i, entries[i]);
     }
     out.write(Vote{first, entries, m_chosenIndex}, voteSyncMode());

@@ -4,95 +4,165 @@
 namespace lightcone::protocols::paxos {
 namespace {
 
+using node::decisive;
+using node::routine;
+using enum node::Decision;
+
 constexpr node::RuleRow prepareRules[] = {
     {"prepares", "To propose: pick a higher, unique ballot, and request promises.",
      "No two proposers share a ballot, so a ballot has only one value.", "Lamport 2001, §2.2",
-     "{node} requests promises for ballot {1}. This ballot is higher than any that it has seen.",
+     "{?parameters.mode=single}{node} wants to propose {message.value}, and requests promises for "
+     "ballot {1}. This ballot is higher than any that it has seen. | {node} requests promises for "
+     "ballot {1}. This ballot is higher than any that it has seen.",
      "", "sharedBallots"},
     {"countsPromise", "A promise arrives: count it, and keep the newest value reported.",
      "That value may have been chosen already.", "Lamport 2001, §2.2",
-     "{node} counts the promise of {from} for ballot {1}. It now has {2}."},
+     "{?parameters.mode=single}{node} counts the promise of {from}, which reports "
+     "{message.entries} from ballot {message.entries.0.ballot}. Promises for ballot {1} so far: "
+     "{2}. | {?3}{node} counts the promise of {from} for ballot {1}, and has {2} of the {3} it "
+     "needs. | {node} counts the promise of {from} for ballot {1}. It now has {2}."},
     {"winsBallot", "A quorum has promised: start phase 2.",
      "This quorum intersects every phase 2 quorum, so no chosen value is missed.",
      "Lamport 2001, §2.2", "{node} wins ballot {1}. A quorum has promised, so it may now propose.",
      "", "disjointQuorums"},
     {"yields", "Higher ballot seen: abandon the current one.",
      "Acceptors that have promised the higher ballot would refuse it.", "Lamport 2001, §2.2",
-     "{node} abandons its ballot {1}. It has seen the higher ballot {2}."},
+     "{node} abandons its ballot {1}, because it has seen the higher ballot {2}."},
 };
 
 constexpr node::RuleRow decreeRules[] = {
-    {"proposesFound", "Promises report values: propose the one with the highest ballot.",
-     "If a value was chosen, it is this one.", "Lamport 2001, §2.2",
-     "{node} proposes the value of ballot {1} again. It is the newest value in the promises, and "
-     "may already be chosen.",
-     "", "ignoresAccepted"},
+    decisive(
+        Decision::Unusual,
+        {"proposesFound", "Promises report values: propose the one with the highest ballot.",
+         "If a value was chosen, it is this one.", "Lamport 2001, §2.2",
+         "{node} must propose {write.entries}, not {before.wants[2].command}. The newest value in "
+         "the promises is from ballot {1}, and may already be chosen. | {node} must propose "
+         "{write.entries}, because a promise reports it from ballot {1}. That value may already be "
+         "chosen. | {node} must propose the value of ballot {1}, which may already be chosen.",
+         "", "ignoresAccepted"}),
     {"proposesOwn", "No promise reports a value: propose the client's value.",
      "Nothing was chosen with a lower ballot, and nothing can be.", "Lamport 2001, §2.2",
-     "{node} proposes its own value with ballot {1}. No promise has reported an accepted value."},
-    {"backsOff", "Preempted: back off for a random time before the next ballot.",
-     "Two proposers could otherwise preempt each other for ever.", "Lamport 2001, §2.4",
-     "{node} backs off before its next ballot. This gives ballot {1} time to finish."},
+     "{node} proposes {write.entries} in ballot {1}, because no promise reports a value. | {node} "
+     "proposes its own value in ballot {1}, because no promise reports a value."},
+    {"answersNothing", "Only inquiries, and no promise reports a value: return none.",
+     "A member of the quorum would know any chosen value.", "Lamport 2001, §2.3",
+     "{node} responds that nothing is chosen, because no promise for ballot {1} reports a value. "
+     "It has no value of its own to propose."},
+    routine({"backsOff", "Preempted: back off for a random time before the next ballot.",
+             "Two proposers could otherwise preempt each other for ever.", "Lamport 2001, §2.4",
+             "{node} backs off before its next ballot. This gives ballot {1} time to finish."}),
 };
 
 constexpr node::RuleRow leaderRules[] = {
     {"missesLeader", "The election timer expires: try to become leader.",
      "Without a leader, nothing is proposed.", "Lamport 2001, §3",
      "{node} tries to become the leader. No leader's message has arrived for an election timeout."},
-    {"finishesSlot", "Promises report a value for a slot: propose the newest again.",
-     "The value may have been chosen under an earlier leader.", "Lamport 2001, §3",
-     "{node} proposes the value of ballot {2} for slot {1} again. The value may already be chosen.",
-     "", "ignoresAccepted skipsOpenSlots"},
+    decisive(Unusual,
+             {"leads", "Phase 1 is won: become the leader for all slots.",
+              "One phase 1 serves every later proposal of this ballot.", "Lamport 2001, §3",
+              "{node} becomes leader with ballot {1}, promised by {after.promisedBy}. | {node} "
+              "becomes leader with ballot {1}, because a quorum has promised."}),
+    decisive(Unusual,
+             {"finishesSlot", "Promises report a value for a slot: propose the newest again.",
+              "The value may have been chosen under an earlier leader.", "Lamport 2001, §3",
+              "{node} must propose {after.log[1]} for slot {1} again, because ballot {2} may have "
+              "chosen it. | {node} must propose the value of ballot {2} for slot {1} again, "
+              "because it may be chosen.",
+              "", "ignoresAccepted skipsOpenSlots"}),
     {"fillsGap", "An empty slot precedes a used one: propose a no-op.",
      "Later slots cannot be executed across a gap.", "Lamport 2001, §3",
-     "{node} proposes a no-op for slot {1}. It has found no value there, and later slots wait for "
-     "it."},
+     "{node} proposes a no-op for slot {1}, because no promise reports a value there. Later slots "
+     "wait for that slot."},
+    decisive(Unusual,
+             {"skipsSlot", "An open slot: treat it as a chosen no-op.",
+              "An earlier leader may have had another value chosen there.", "Injected bug",
+              "{node} treats slot {1} as a chosen no-op, although no quorum has accepted one.",
+              "mistake=skipsOpenSlots"}),
     {"proposesCommands", "A client's write or read: propose it in the next free slot.",
      "Phase 1 covers all slots, but only a quorum can confirm the leadership.", "Lamport 2001, §3",
-     "{node} proposes client commands up to slot {1}. Its ballot {2} needs no new phase 1.", "",
-     "staleReads"},
-    {"sendsHeartbeats", "A heartbeat is due: announce how far the log is chosen.",
-     "Followers learn the chosen slots, and start no ballots.", "Ongaro 2014, §3.4",
-     "{node} sends a heartbeat. It is the leader with ballot {1}, and knows the chosen slots up to "
-     "{2}."},
-    {"stepsDown", "No quorum has responded for an election timeout: step down.",
-     "The leader can get nothing chosen, and blocks other proposers.", "Ongaro 2014, §6.2",
-     "{node} steps down. No quorum has responded for {parameters.electionTimeoutHigh}, only {1} of "
-     "the acceptors."},
+     "{?3=1}{node} proposes {after.log[1]} for slot {1}. Its ballot {2} needs no new phase 1. | "
+     "{node} proposes client commands up to slot {1}. Its ballot {2} needs no new phase 1.",
+     "", "staleReads"},
+    routine({"sendsHeartbeats", "A heartbeat is due: announce how far the log is chosen.",
+             "Followers learn the chosen slots, and start no ballots.", "Ongaro 2014, §3.4",
+             "{node} sends a heartbeat. It is the leader with ballot {1}, and knows the chosen "
+             "slots up to {2}."}),
+    decisive(Unusual,
+             {"stepsDown", "No quorum has responded for an election timeout: step down.",
+              "The leader can get nothing chosen, and blocks other proposers.", "Ongaro 2014, §6.2",
+              "{node} steps down as leader of ballot {2}, because no quorum has responded for "
+              "{parameters.electionTimeoutHigh}. Responsive acceptors: {1}."}),
+    decisive(
+        Decision::Unusual,
+        {"isDeposed", "The leader sees a higher ballot: step down.",
+         "Another proposer may already be the leader.", "Lamport 2001, §3",
+         "{node} steps down as leader of ballot {1}, because it has seen the higher ballot {2}."}),
 };
 
 constexpr node::RuleRow acceptorRules[] = {
     {"refusesLower", "The ballot is below the highest one seen: refuse.",
      "The higher ballot relies on what the promises have reported.", "Lamport 2001, §2.2",
-     "{node} refuses ballot {message.ballot} from {from}. It has promised the higher ballot {1}."},
+     "{node} refuses ballot {message.ballot} from {from}, because it has promised ballot {1}."},
     {"promises", "Asked to promise: persist the ballot, and report accepted values.",
      "The report stays complete only if no lower ballot is accepted later.", "Lamport 2001, §2.2",
-     "{node} promises ballot {message.ballot} to {from}. It has seen no higher ballot, and will "
-     "refuse all lower ones.",
+     "{?parameters.mode=single}{?1}{node} promises ballot {message.ballot}, and reports that it "
+     "accepted {after.log[2]} in ballot {after.log[2].ballot}. | "
+     "{?parameters.mode=single}{?1}{node} promises ballot {message.ballot}, and reports the value "
+     "that it has accepted. | {?1=1}{node} promises ballot {message.ballot}, and reports "
+     "{after.log[2]} of ballot {after.log[2].ballot} in slot {2}. | {?1}{node} promises ballot "
+     "{message.ballot}, and reports its values from slot {2} on. | {node} promises ballot "
+     "{message.ballot} to {from}, and reports no value. It will refuse all lower ballots.",
      "", "forgetsPromise"},
     {"accepts", "Asked to accept: persist the value, and only then respond.",
      "Later ballots must find a chosen value, even after crashes.", "Lamport 2001, §2.2",
-     "{node} accepts the proposal from {from}. It has promised no ballot above {message.ballot}.",
+     "{?parameters.mode=single}{node} accepts {message.entries} in ballot {message.ballot}. It has "
+     "promised no higher ballot. | {?message.entries.size=1}{node} accepts {message.entries} for "
+     "slot {message.first} in ballot {message.ballot}. It has promised no higher ballot. | {node} "
+     "accepts {message.entries} from slot {message.first} on, in ballot {message.ballot}.",
      "", "acceptsBeforeDurable"},
+    decisive(
+        Decision::Loss,
+        {"replacesValue", "A higher ballot has another value: replace the accepted one.",
+         "The old value was not chosen, or the higher ballot would have adopted it.",
+         "Lamport 2001, §2.2",
+         "{?parameters.mode=single}{node} discards {before.log[1]} of ballot {2}, because ballot "
+         "{3} proposes {after.log[1]}. | {?parameters.mode=single}{node} discards its value of "
+         "ballot {2}, because ballot {3} proposes another. | {node} discards {before.log[1]} in "
+         "slot {1}, because the higher ballot {3} proposes {after.log[1]}. | {node} discards its "
+         "value of ballot {2} in slot {1}, because ballot {3} proposes another."}),
 };
 
 constexpr node::RuleRow learnerRules[] = {
     {"countsAcceptance", "An acceptance arrives: count it for its ballot.",
      "Acceptances of different ballots do not add up.", "Lamport 2001, §2.3",
-     "{node} counts the acceptance of {3} for slot {1}. It now has {2}, which is not yet a "
-     "quorum."},
-    {"seesChosen", "A quorum has accepted in one ballot: the value is chosen.",
-     "Every higher ballot will find the value, and propose it again.", "Lamport 2001, §2.2",
-     "{node} sees that the value of slot {1} is chosen. A quorum has accepted it in ballot {2}."},
-    {"tellsLearners", "The proposer sees a value chosen: notify the learners.",
-     "The acceptors have responded only to the proposer.", "Lamport 2001, §2.3",
-     "{node} sends the chosen value to the learners.", "mode=single and learning=distinguished"},
+     "{?parameters.mode=single}{node} counts the acceptance of {3} in ballot {message.ballot}. It "
+     "now has {2}, which is not yet a quorum. | {node} counts the acceptance of {3} for slot {1}. "
+     "It now has {2}, which is not yet a quorum."},
+    decisive(
+        Decision::Usual,
+        {"seesChosen", "A quorum has accepted in one ballot: the value is chosen.",
+         "Every higher ballot will find the value, and propose it again.", "Lamport 2001, §2.2",
+         "{?parameters.mode=single}{node} learns that {after.log[1]} is chosen, because a quorum "
+         "has accepted it in ballot {2}. | {?parameters.mode=single}{node} learns that the value "
+         "of ballot {2} is chosen, because a quorum has accepted it. | {node} learns that "
+         "{after.log[1]} is chosen for slot {1}, because a quorum has accepted it in ballot {2}. | "
+         "{node} learns that slot {1} is chosen, because a quorum has accepted it in ballot {2}."}),
+    routine({"tellsLearners", "The proposer sees a value chosen: notify the learners.",
+             "The acceptors have responded only to the proposer.", "Lamport 2001, §2.3",
+             "{node} sends the chosen value to the learners.",
+             "mode=single and learning=distinguished"}),
     {"learnsChosen", "Another node reports chosen values: adopt them.",
      "A chosen value never changes, so one report is enough.", "Lamport 2001, §2.3",
-     "{node} learns from {from} what is chosen up to slot {1}."},
-    {"executes", "The next slots are chosen: execute them in order.",
-     "The same commands in the same order produce the same state.", "Lamport 2001, §3",
-     "{node} executes its log up to slot {1}. All slots up to there are chosen.", "mode=multi"},
+     "{?parameters.mode=single}{node} learns from {from} that {after.log[1]} is chosen. | "
+     "{?parameters.mode=single}{node} learns from {from} which value is chosen. | {?2}{node} "
+     "accepts {message.entries}, and learns what is already chosen: {committed}. | "
+     "{?committed.size=1}{node} learns from {from} that {committed} is chosen for slot {1}. | "
+     "{node} learns from {from} that {committed} are chosen, up to slot {1}. | {node} learns from "
+     "{from} what is chosen up to slot {1}."},
+    routine({"executes", "The next slots are chosen: execute them in order.",
+             "The same commands in the same order produce the same state.", "Lamport 2001, §3",
+             "{node} executes its log up to slot {1}. All slots up to there are chosen.",
+             "mode=multi"}),
 };
 
 constexpr node::RuleRow clientRules[] = {
@@ -101,11 +171,8 @@ constexpr node::RuleRow clientRules[] = {
      "{node} makes {from} wait for a ballot. It knows no chosen value.", "mode=single"},
     {"answersDecree", "The chosen value is known: return it.",
      "All clients get the same value, whatever they proposed.", "Lamport 2001, §2.3",
-     "{node} returns the chosen value to a client.", "mode=single"},
-    {"answersNothing", "Only inquiries, and no promise reports a value: return none.",
-     "A member of the quorum would know any chosen value.", "Lamport 2001, §2.3",
-     "{node} responds that nothing is chosen. Ballot {1} has found no value, and there is none to "
-     "propose.",
+     "{node} responds to a client that {after.log.0} is chosen. | {node} returns the chosen value "
+     "to a client.",
      "mode=single"},
     {"batchesForBusy", "An acceptor responds late: send it proposals in batches.",
      "One message for each command would lengthen its queue without end.", "Common practice",
@@ -174,8 +241,9 @@ constexpr node::RuleRow lossRules[] = {
      "{node} requests promises for ballot {1} again. It has {2}, which is not a quorum."},
     {"repeatsProposal", "Acceptances are missing: send the proposal again.",
      "The request or its response may have been lost.", "Common practice",
-     "{node} resends its proposal for slot {2} to {1}. That acceptor has not responded, and there "
-     "is no quorum yet."},
+     "{?parameters.mode=single}{node} resends its proposal to {1}. That acceptor has not "
+     "responded, and there is no quorum yet. | {node} resends its proposal for slot {2} to {1}. "
+     "That acceptor has not responded, and there is no quorum yet."},
     {"notesBallot", "A late refusal reports a higher ballot: remember it.",
      "The next ballot must be even higher.", "Lamport 2001, §2.2",
      "{node} records that {from} has reached ballot {message.promised}."},
@@ -191,7 +259,9 @@ constexpr node::RuleRow lossRules[] = {
      "mode=single"},
     {"teaches", "Asked for chosen values that are known here: send them.",
      "A learner needs no new ballot to catch up.", "Lamport 2001, §2.3",
-     "{node} sends {from} the chosen values up to slot {1}. That node has asked for them."},
+     "{?parameters.mode=single}{node} tells {from} that {after.log[1]} is chosen. That node has "
+     "asked. | {?parameters.mode=single}{node} sends {from} the chosen value. | {node} sends "
+     "{from} the chosen values up to slot {1}. That node has asked for them."},
     {"holdsAnswer", "Asked again while the response is in flight: send nothing.",
      "Duplicates would only congest a slow link.", "Lightcone's addition",
      "{node} does not respond to {from} again yet. Its last response may still be in flight.",
@@ -225,7 +295,7 @@ constexpr node::RuleRow rescueRules[] = {
      "{node} loads its state from disk. The highest stored ballot is {1}."},
     {"forgetsLostVote", "An acceptor's disk was replaced: stop counting its response.",
      "The new disk has no record of earlier promises.", "Lightcone's addition",
-     "{node} no longer counts the response of {1}. That node has lost the disk that stored it.", "",
+     "{node} no longer counts the response of {1}, because that node has lost its disk.", "",
      "countsLostVotes"},
 };
 
@@ -264,8 +334,10 @@ constexpr node::MeaningRow meaningRows[] = {
      "A heartbeat: {from} is the leader with ballot {message.ballot}, and the slots up to "
      "{message.chosen} are chosen."},
     {"Alive", "", "{from} acknowledges a heartbeat: it still follows {to}."},
-    {"Learn", "", "{from} asks what is chosen from slot {message.from} on."},
-    {"Chosen", "", "{from} tells {to} which values are chosen."},
+    {"Learn", "",
+     "{?parameters.mode=single}{from} asks which value is chosen. | {from} asks what is chosen "
+     "from slot {message.from} on."},
+    {"Chosen", "", "{from} tells {to} what is chosen: {message.entries}."},
     {"SnapshotPiece", "",
      "{from} sends a snapshot chunk, because it has compacted slots that {to} needs."},
     {"Propose", "", "{from} proposes a value. The response contains the value that was chosen."},

@@ -1,6 +1,71 @@
 #include "engine/protocols/paxos/pictures.h"
 
 namespace lightcone::protocols::paxos {
+namespace {
+
+std::vector<node::WordsCard> milestoneCards()
+{
+    using node::Voice;
+    return {
+        {"proposesFound", "", "adopts {write.entries}"},
+        {"proposesFound", "", "adopts a value"},
+        {"proposesOwn", "", "proposes {write.entries}"},
+        {"proposesOwn", "", "proposes its value"},
+        {"prepares", "", "prepares {1}"},
+        {"leads", "", "leader, ballot {1}"},
+        {"finishesSlot", "", "adopts {after.log[1]}"},
+        {"finishesSlot", "", "adopts a value"},
+        {"skipsSlot", "", "skips slot {1}", Voice::Refusal},
+        {"stepsDown", "", "steps down"},
+        {"isDeposed", "", "steps down"},
+        {"promises", "", "promises {message.ballot}"},
+        {"accepts", "mode=single", "accepts {message.ballot}: {message.entries}"},
+        {"accepts", "", "accepts {message.entries}"},
+        {"replacesValue", "", "discards {before.log[1]}", Voice::Refusal},
+        {"replacesValue", "", "discards a value", Voice::Refusal},
+        {"seesChosen", "", "learns {entry}", Voice::Consent},
+        {"seesChosen", "", "learns {after.log[1]}", Voice::Consent},
+        {"seesChosen", "", "learns the value", Voice::Consent},
+        {"learnsChosen", "", "{?2}accepts {message.entries}"},
+        {"learnsChosen", "", "learns {committed}", Voice::Consent},
+        {"learnsChosen", "", "learns {message.entries}", Voice::Consent},
+        {"answersNothing", "", "nothing chosen"},
+        {"yields", "", "abandons {1}", Voice::Refusal},
+    };
+}
+
+std::vector<node::RoundCard> roundCards()
+{
+    return {
+        {.name = "preVotes",
+         .request = "Prepare",
+         .number = "ballot",
+         .title = "Pre-vote",
+         .tally = "{1} of {2} pre-votes",
+         .needs = "{node} has {1} of the {2} pre-votes it needs",
+         .won = "{node} gets {1} of {3} pre-votes"},
+        {.name = "promises",
+         .request = "Prepare",
+         .number = "ballot",
+         .title = "Prepare {1}",
+         .tally = "{1} of {2} promise",
+         .isCumulative = true,
+         .endsWithRole = true,
+         .needs = "{node} has {1} of the {2} promises it needs",
+         .won = "{peers} promise"},
+        {.name = "acceptances",
+         .request = "Accept",
+         .number = "first",
+         .title = "Accept {message.ballot}: {entry}",
+         .tally = "{1} of {2} accept",
+         .entries = "entries",
+         .endsWithRole = true,
+         .needs = "{node} has {1} of the {2} acceptances it needs",
+         .won = "{peers} accept"},
+    };
+}
+
+} // namespace
 
 void describeNodes(node::Pictures& pictures)
 {
@@ -17,7 +82,9 @@ void describeNodes(node::Pictures& pictures)
                            {{"ballot", "!ballot", ""},
                             {"ballot", "member=learner", ""},
                             {"timer.election", "role=follower", "election"},
-                            {"timer.backOff", "", "backOff"}});
+                            {"timer.backOff", "", "backOff"},
+                            {"timer.heartbeat", "", "", Voice::Routine},
+                            {"timer.catchUp", "", "", Voice::Routine}});
     pictures.facts = {
         {"", "role=preparing and votes.size=0|1", "seeks promises"},
         {"", "role=preparing", "{votes.size} of {quorum} promises"},
@@ -41,41 +108,8 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.electionTimeoutHigh", "", "1200ms"},
                             {"newRun.far.heartbeat", "", "100ms"},
                             {"newRun.far.retry", "", "400ms"}});
-    pictures.milestones = {
-        {"proposesFound", "", "adopts {write.entries}"},
-        {"proposesFound", "", "adopts a value"},
-        {"proposesOwn", "", "proposes {write.entries}"},
-        {"proposesOwn", "", "proposes its value"},
-        {"prepares", "", "prepares {1}"},
-        {"promises", "", "promises {message.ballot}"},
-        {"accepts", "mode=single", "accepts {message.ballot}: {message.entries}"},
-        {"accepts", "", "accepts {message.entries}"},
-        {"seesChosen", "", "learns {entry}", node::Voice::Consent},
-        {"seesChosen", "", "learns the value", node::Voice::Consent},
-        {"learnsChosen", "", "learns {message.entries}", node::Voice::Consent},
-        {"yields", "", "abandons {1}", node::Voice::Refusal},
-    };
-    pictures.rounds = {
-        {.name = "preVotes",
-         .request = "Prepare",
-         .number = "ballot",
-         .title = "Pre-vote",
-         .tally = "{1} of {2} pre-votes"},
-        {.name = "promises",
-         .request = "Prepare",
-         .number = "ballot",
-         .title = "Prepare {1}",
-         .tally = "{1} of {2} promise",
-         .isCumulative = true,
-         .endsWithRole = true},
-        {.name = "acceptances",
-         .request = "Accept",
-         .number = "first",
-         .title = "Accept {message.ballot}: {entry}",
-         .tally = "{1} of {2} accept",
-         .entries = "entries",
-         .endsWithRole = true},
-    };
+    pictures.milestones = milestoneCards();
+    pictures.rounds = roundCards();
     pictures.examples = {
         {"propose", "mode=single", "propose blue"}, {"propose", "mode=single", "propose green"},
         {"inquire", "mode=single", "inquire"},      {"put", "mode=multi", "put x 1"},

@@ -8,8 +8,9 @@ namespace lightcone::protocols::paxos {
 
 void Paxos::becomeLeader(const Moment& moment, Out& out)
 {
-    m_role = Role::Leader;
+    m_role = Role::Leader; // Rule: leads
     m_leader = self();
+    out.applies("leads", m_ballot);
     out.ends(subjects::leader);
     m_peers.clear();
     for (const auto acceptor : otherAcceptors()) {
@@ -48,6 +49,8 @@ void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
         for (auto slot = first; slot <= last; ++slot) {
             if (!isChosen(slot)) {
                 const Entry empty{m_ballot, {}, NoOp{}};
+                out.applies("skipsSlot", slot);
+                markReplacement(slot, empty, out);
                 logRef().put(slot, empty);
                 recordChosen(slot);
                 out.write(Lesson{slot, {empty}, m_chosenIndex}, node::Sync::Lazy);
@@ -70,12 +73,13 @@ void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
             continue;
         }
         const auto found = m_found.find(slot);
-        // Rule: fillsGap, finishesSlot
-        auto entry = found == m_found.end() ? Entry{0, {}, NoOp{}} : found->second;
+        // §2.2, P2c: the reported value with the highest ballot may be chosen, and no other can be.
+        const bool mustAdopt = found != m_found.end(); // Rule: fillsGap, finishesSlot
+        auto entry = mustAdopt ? found->second : Entry{0, {}, NoOp{}};
         out.note("finishes slot {} with {}", slot,
-                 found == m_found.end() ? std::string("a no-op")
-                                        : fmt::format("what ballot {} proposed", entry.ballot));
-        out.applies(found == m_found.end() ? "fillsGap" : "finishesSlot", slot, entry.ballot);
+                 mustAdopt ? fmt::format("what ballot {} proposed", entry.ballot)
+                           : std::string("a no-op"));
+        out.applies(mustAdopt ? "finishesSlot" : "fillsGap", slot, entry.ballot);
         entry.ballot = m_ballot;
         batch.push_back(std::move(entry));
         if (batch.size() == parameters().maxBatch) {
@@ -94,7 +98,7 @@ void Paxos::proposePending(const Moment& moment, Out& out)
         if (batch.empty()) {
             return;
         }
-        out.applies("proposesCommands", m_nextSlot - 1, m_ballot);
+        out.applies("proposesCommands", m_nextSlot - 1, m_ballot, batch.size());
         propose(moment, first, std::move(batch), out);
     }
 }
@@ -169,10 +173,11 @@ void Paxos::checkQuorum(const Moment& moment, Out& out)
             heard.insert(node);
         }
     }
-    if (!m_topology->quorums.isPhase2Quorum(heard)) {
+    const bool hasLostQuorum = !m_topology->quorums.isPhase2Quorum(heard);
+    if (hasLostQuorum) {
         out.note("no quorum has answered for {}", toText(timeout));
         markSilence(heard, out);
-        out.applies("stepsDown", heard.size());
+        out.applies("stepsDown", heard.size(), m_ballot);
         stepDown(moment, m_ballot, out);
     }
 }

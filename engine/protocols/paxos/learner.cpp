@@ -57,6 +57,9 @@ bool Paxos::countAcceptance(Slot slot, NodeId acceptor, const Accepted& message,
         return false;
     }
     if (tally.ballot < message.ballot) {
+        if (tally.ballot == m_ballot) {
+            out.abandonsRound(rounds::acceptances(slot)); // Its acceptances no longer count.
+        }
         tally = Tally{message.ballot, {}, {}};
     }
     tally.acceptors.insert(acceptor);
@@ -72,9 +75,13 @@ bool Paxos::countAcceptance(Slot slot, NodeId acceptor, const Accepted& message,
     if (isSingleDecree() && m_role == Role::Proposing && message.ballot == m_ballot) {
         m_votes = tally.acceptors;
     }
-    if (m_topology->quorums.isPhase2Quorum(tally.acceptors) && (here || !tally.value.isGap())) {
+    // §2.3: every higher ballot's phase 1 reaches one of these acceptors, and adopts the value.
+    const bool hasQuorum = m_topology->quorums.isPhase2Quorum(tally.acceptors);
+    const bool knowsValue = here || !tally.value.isGap(); // An Accepted need not carry the value.
+    if (hasQuorum && knowsValue) {
         if (!here) {
             const auto value = tally.value;
+            markReplacement(slot, value, out);
             logRef().putChosen(slot, value);
             out.write(Lesson{slot, {value}, m_chosenIndex}, node::Sync::Lazy);
         } else if (own) {
@@ -120,7 +127,8 @@ void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, LearnRet
         recordChosen(slot);
     }
     if (m_chosenIndex > before) {
-        out.applies("learnsChosen", m_chosenIndex);
+        const bool comesWithAccept = asks == LearnRetry::Once;
+        out.applies("learnsChosen", m_chosenIndex, comesWithAccept);
         applyChosen(moment, out);
     }
     if (m_chosenIndex < chosen) {
@@ -323,6 +331,7 @@ void Paxos::learnChosen(const Moment& moment, Slot first, const Slots& entries, 
     for (auto slot = begin; slot <= upTo && slot - first < entries.size(); ++slot) {
         const auto& entry = entries[slot - first];
         if (!isChosen(slot)) {
+            markReplacement(slot, entry, out);
             logRef().putChosen(slot, entry);
         }
         fresh.push_back(entry);

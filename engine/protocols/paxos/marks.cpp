@@ -132,6 +132,20 @@ void Paxos::markAcceptance(Slot slot, NodeId acceptor, const Tally& tally, Out& 
     }
 }
 
+/// Marks the loss of this node's accepted value, if `entry` is about to replace it with another.
+void Paxos::markReplacement(Slot slot, const Entry& entry, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    // §2.2, P2b: every higher ballot proposes a chosen value, so the old value was not chosen.
+    const auto* old = entryAt(slot);
+    const bool losesValue = old != nullptr && !old->isGap() && old->command != entry.command;
+    if (losesValue) {
+        out.applies("replacesValue", slot, old->ballot, entry.ballot);
+    }
+}
+
 void Paxos::markSilence(const NodeSet& heard, Out& out) const
 {
     if (out.isMarking()) {

@@ -256,6 +256,7 @@ private:
     void markPhase1(node::Subject round, Out&) const;
     void markPhase2(Slot first, Slot last, Out&) const;
     void markAcceptance(Slot, NodeId acceptor, const Tally&, Out&) const;
+    void markReplacement(Slot, const Entry&, Out&) const;
     void markSilence(const NodeSet& heard, Out&) const;
 
     [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }

@@ -94,7 +94,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     }
     mergePromisedValues(message.first, message.entries);
     m_votes.insert(from); // Rule: countsPromise
-    out.applies("countsPromise", m_ballot, m_votes.size());
+    out.applies("countsPromise", m_ballot, m_votes.size(),
+                m_topology->quorums.isGrid() ? 0 : m_quorum);
     out.countsReply(rounds::promises(m_ballot), from);
     beginPhase2IfQuorum(moment, out);
     if (m_role == Role::Preparing && message.ballot == m_ballot) {
@@ -149,6 +150,8 @@ void Paxos::forgetVotes(NodeId acceptor, Out& out)
         return;
     }
     out.applies("forgetsLostVote", acceptor);
+    out.discountsReply(
+        m_role == Role::Preparing ? rounds::promises(m_ballot) : rounds::acceptances(1), acceptor);
     m_votes.erase(acceptor);
     for (auto& [slot, tally] : m_tallies) {
         tally.acceptors.erase(acceptor);
@@ -176,7 +179,10 @@ void Paxos::mergePromisedValues(Slot first, const Slots& entries)
 
 void Paxos::beginPhase2IfQuorum(const Moment& moment, Out& out)
 {
-    if (m_role != Role::Preparing || !m_topology->quorums.isPhase1Quorum(m_votes)) {
+    // §2.2: a phase 1 quorum shares an acceptor with every phase 2 quorum, so its promises report
+    // each value that a lower ballot has chosen or can still choose.
+    const bool hasWon = m_role == Role::Preparing && m_topology->quorums.isPhase1Quorum(m_votes);
+    if (!hasWon) {
         return;
     }
     if (!hasBug(Mistake::DisjointQuorums)) {
@@ -199,31 +205,37 @@ void Paxos::beginPhase2IfQuorum(const Moment& moment, Out& out)
 /// no promise reports an accepted value.
 void Paxos::proposeDecree(const Moment& moment, Out& out)
 {
+    const auto found = m_found.find(1);
+    const auto own = std::ranges::find_if(
+        m_wants, [](const Want& want) { return !std::holds_alternative<Gap>(want.command); });
+    // P2c: the reported value with the highest ballot may be chosen, and no other value can be.
+    const bool mustAdopt = found != m_found.end(); // Rule: proposesFound
+    const bool hasOwnValue = own != m_wants.end();
     Entry proposal;
-    if (const auto found = m_found.find(1); found != m_found.end()) {
+    if (mustAdopt) {
         proposal = found->second;
-        out.applies("proposesFound", proposal.ballot);
-        out.note("must propose what ballot {} proposed", proposal.ballot);
-    } else {
-        const auto own = std::find_if(m_wants.begin(), m_wants.end(), [](const Want& want) {
-            return !std::holds_alternative<Gap>(want.command);
-        });
-        if (own == m_wants.end()) {
-            // The waiting clients only inquire about the value and propose none. Phase 1 has shown
-            // that no value was chosen before this ballot.
-            out.applies("answersNothing", m_ballot);
-            m_role = idleRole();
-            m_votes.clear();
-            replyWithDecision(out);
-            armCatchUp(out); // This node may miss the result of a later ballot.
-            retryBallot(moment, out);
-            return;
+        if (hasOwnValue && own->command != proposal.command) {
+            out.applies("proposesFound", proposal.ballot, own - m_wants.begin());
+        } else {
+            out.applies("proposesFound", proposal.ballot);
         }
+        out.note("must propose what ballot {} proposed", proposal.ballot);
+    } else if (hasOwnValue) {
         proposal = Entry{0, own->request, own->command}; // Rule: proposesOwn
         if (!hasBug(Mistake::IgnoresAccepted)) {
             out.applies("proposesOwn", m_ballot);
         }
         out.note("is free to propose its own value");
+    } else { // Rule: answersNothing
+        // §2.3: the waiting clients only inquire about the value. Phase 1 has shown that no value
+        // was chosen before this ballot.
+        out.applies("answersNothing", m_ballot);
+        m_role = idleRole();
+        m_votes.clear();
+        replyWithDecision(out);
+        armCatchUp(out); // This node may miss the result of a later ballot.
+        retryBallot(moment, out);
+        return;
     }
     proposal.ballot = m_ballot;
     m_role = Role::Proposing;
@@ -277,8 +289,13 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Nack& message, Ou
 void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
 {
     const bool proposed = isProposing();
-    if (proposed && higher != m_ballot) {
+    // §2.2: the acceptors that promise the higher ballot refuse all proposals of this one.
+    const bool isPreempted = proposed && higher != m_ballot;
+    if (isPreempted) {
         out.applies("yields", m_ballot, higher);
+    }
+    if (isPreempted && m_role == Role::Leader) {
+        out.applies("isDeposed", m_ballot, higher);
     }
     const bool isNews = std::exchange(m_ballot, higher) != higher;
     m_backoffs.clear();

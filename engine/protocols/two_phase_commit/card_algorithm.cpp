@@ -4,109 +4,206 @@
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
+using node::decisive;
+using node::routine;
+using enum node::Decision;
+
 constexpr node::RuleRow workRules[] = {
-    {"sendsWork", "Operations remain: send the next ones to the key's owner.",
-     "Only the owner of a key can lock and change it.", "Common practice",
-     "{node} sends operations of transaction {1} to {2}. That participant owns the next key."},
+    routine(
+        {"sendsWork", "Operations remain: send the next ones to the key's owner.",
+         "Only the owner of a key can lock and change it.", "Common practice",
+         "{node} sends operations of transaction {1} to {2}. That participant owns the next key."}),
     {"works", "Operations arrive: lock their keys, and keep the changes private.",
      "No other transaction may see a change that can still be aborted.",
      "Bernstein et al. 1987, §3",
      "{node} executes its part of transaction {1}. It has acquired all the locks, and holds them."},
     {"waitsForLock", "A key is locked: queue for the lock.",
      "Conflicting transactions take effect one after the other.", "Bernstein et al. 1987, §3",
-     "{node} queues transaction {1} for a lock. Transaction {2} is ahead of it."},
-    {"dies", "An older transaction blocks the lock: abort.",
-     "If only older transactions wait for younger ones, no deadlock can form.",
-     "Rosenkrantz et al. 1978",
-     "{node} aborts transaction {1}. It would have to wait for the older transaction {2}.",
-     "deadlocks=waitDie"},
-    {"endsLockWait", "The wait for a lock times out: abort.", "The wait may be part of a deadlock.",
-     "Bernstein et al. 1987, §3",
-     "{node} aborts transaction {1}. It has waited {parameters.lockTimeout} for a lock.",
-     "deadlocks=timeout"},
+     "{node} queues transaction {1} for a lock, behind transaction {2}."},
+    decisive(Usual,
+             {"dies", "An older transaction blocks the lock: abort.",
+              "If only older transactions wait for younger ones, no deadlock can form.",
+              "Rosenkrantz et al. 1978",
+              "{node} aborts transaction {1}, because it would have to wait for the older "
+              "transaction {2}.",
+              "deadlocks=waitDie"}),
+    decisive(Usual,
+             {"endsLockWait", "The wait for a lock times out: abort.",
+              "The wait may be part of a deadlock.", "Bernstein et al. 1987, §3",
+              "{node} aborts transaction {1}, because it has waited {parameters.lockTimeout} for a "
+              "lock.",
+              "deadlocks=timeout"}),
+    decisive(Unusual,
+             {"abortsAlone", "No vote yet, and the coordinator times out: abort unilaterally.",
+              "No commit is possible without this vote, so the locks can be released.",
+              "Bernstein et al. 1987, §7.4",
+              "{node} aborts transaction {1} unilaterally, because {2} is silent and {node} has "
+              "not voted. The timeout is twice the work timeout."}),
+    decisive(Usual,
+             {"abortsOrphan", "The coordinator has forgotten an unprepared transaction: abort it.",
+              "No Prepare will arrive, and the locks block other transactions.",
+              "Lightcone's addition",
+              "{node} aborts its part of transaction {1}, because {from} has forgotten it before "
+              "the vote."}),
+    decisive(Unusual,
+             {"abortsWhenAsked", "Asked before voting: abort, and report the abort.",
+              "Without this yes vote, the decision can only be abort.",
+              "Bernstein et al. 1987, §7.4",
+              "{node} aborts transaction {1} when {from} asks, because it has not voted yes. So no "
+              "node can have committed.",
+              "cooperative or variant=threePhase"}),
 };
 
 constexpr node::RuleRow coordinatorRules[] = {
-    {"abortsFailedWork", "A participant has aborted its part: abort.",
-     "A transaction commits on all participants or on none.", "Common practice",
-     "{node} aborts transaction {message.transaction}. {from} has aborted its part."},
+    decisive(
+        Decision::Usual,
+        {"abortsFailedWork", "A participant has aborted its part: abort.",
+         "A transaction commits on all participants or on none.", "Common practice",
+         "{?message.reason=died|lockTimeout}{node} aborts transaction {message.transaction}, "
+         "because {from} could not get a lock. | {?message.reason=restarted}{node} aborts "
+         "transaction {message.transaction}, because {from} has lost its part in a crash. | {node} "
+         "aborts transaction {message.transaction}, because {from} has aborted its part."}),
     {"asksForVotes", "All work is done: ask every participant for its vote.",
      "Only a participant knows whether it can still commit its part.", "Mohan et al. 1986, §2",
      "{node} asks for votes on transaction {1}. All reads and writes are done."},
     {"countsVote", "A yes vote, but others are missing: wait.",
      "Any missing vote can still be a no.", "Mohan et al. 1986, §2",
-     "{node} counts the vote of {from} on transaction {1}. It waits for the remaining votes ({2} "
-     "in total)."},
-    {"abortsOnNo", "A participant votes no: abort.",
-     "That participant has already discarded its part.", "Bernstein et al. 1987, §7.4",
-     "{node} aborts transaction {1}. {from} has voted no."},
-    {"abortsOnSilence", "An operation or a vote times out: abort.",
-     "No participant has committed yet, and locks must not be held for ever.",
-     "Bernstein et al. 1987, §7.4",
-     "{node} aborts transaction {1}. It has timed out waiting for a response from {2}."},
-    {"commits", "All vote yes: log the commit, and only then announce it.",
-     "Otherwise a crash could lose a commit that participants have executed.",
-     "Mohan et al. 1986, §2",
-     "{node} commits transaction {1}. All participants have agreed. It logs the decision before it "
-     "notifies them and the client.",
-     "", "tellsBeforeLogging"},
+     "{?2=1}{node} counts the vote of {from} on transaction {1}, and still needs the vote of {3}. "
+     "| {node} counts the vote of {from} on transaction {1}, and still needs {2} votes."},
+    decisive(Usual,
+             {"abortsOnNo", "A participant votes no: abort.",
+              "That participant has already discarded its part.", "Bernstein et al. 1987, §7.4",
+              "{node} aborts transaction {1}, because {from} has voted no."}),
+    decisive(Unusual,
+             {"abortsOnSilence", "An operation or a vote times out: abort.",
+              "No participant has committed yet, and locks must not be held for ever.",
+              "Bernstein et al. 1987, §7.4",
+              "{node} aborts transaction {1}, because {2} has not responded in time."}),
+    decisive(Usual,
+             {"commits", "All vote yes: log the commit, and only then announce it.",
+              "Otherwise a crash could lose a commit that participants have executed.",
+              "Mohan et al. 1986, §2",
+              "{node} commits transaction {1} and logs the decision, because all participants have "
+              "agreed. It notifies them and the client once the decision is on disk.",
+              "", "tellsBeforeLogging"}),
+    decisive(Usual,
+             {"commitsUnlogged", "All vote yes: announce the commit before it is on disk.",
+              "A crash can now lose a commit that participants have executed.", "Injected bug",
+              "{node} commits transaction {1}, and announces the decision before it is on disk.",
+              "mistake=tellsBeforeLogging"}),
+    decisive(
+        Decision::Usual,
+        {"commitsReadOnly", "All votes are read-only: respond without a second phase.",
+         "No participant waits for the decision.", "Mohan et al. 1986, §3",
+         "{node} commits transaction {1} without a second phase, because all votes are read-only.",
+         "readOnlyVotes"}),
     {"forgetsWhenConfirmed", "All have acknowledged the decision: forget the transaction.",
      "Until then, a participant may still ask for the decision.", "Mohan et al. 1986, §2",
-     "{node} forgets transaction {1}. {from} was the last to acknowledge the decision.", "",
-     "forgetsTooEarly"},
+     "{node} forgets transaction {1}, because all have acknowledged the decision. {from} was the "
+     "last.",
+     "", "forgetsTooEarly"},
 };
 
 constexpr node::RuleRow participantRules[] = {
-    {"votesNo", "The data does not allow the change: vote no, and unlock.",
-     "A single no decides the outcome, so there is nothing to wait for.", "Mohan et al. 1986, §2",
-     "{node} votes no on transaction {1}. Its data does not allow the change, so it releases the "
-     "locks immediately."},
+    decisive(
+        Decision::Usual,
+        {"votesNo", "Unable to commit: vote no, and unlock.",
+         "A single no decides the outcome, so there is nothing to wait for.",
+         "Mohan et al. 1986, §2",
+         "{?message.boot!=[after.boot]}{node} votes no on transaction {1}, because it has lost its "
+         "part in a crash. | {?before.branches[1].worked}{node} votes no on transaction {1}, "
+         "because its data does not allow the change. It releases the locks immediately. | {node} "
+         "votes no on transaction {1}, because it cannot commit its part."}),
     {"votesReadOnly", "No changes: vote read-only, and unlock.",
      "The outcome makes no difference to this participant.", "Mohan et al. 1986, §3",
-     "{node} votes read-only on transaction {1}. It has changed nothing, so it releases its locks "
-     "and needs no decision.",
+     "{node} votes read-only on transaction {1}, because it has changed nothing. It releases its "
+     "locks, and needs no decision.",
      "readOnlyVotes"},
-    {"votesYes", "Able to commit: log the changes, keep the locks, vote yes.",
-     "A yes vote is a promise to follow either decision, even after a crash.",
-     "Mohan et al. 1986, §2",
-     "{node} votes yes on transaction {1}. It logs its changes first. It is now in doubt, and "
-     "holds its locks until it knows the decision.",
-     "", "votesBeforeForced releasesAtPrepare"},
-    {"followsCommit", "Commit received: make the changes visible, and unlock.",
-     "A participant that has voted yes must follow the decision.", "Mohan et al. 1986, §2",
-     "{node} commits its part of transaction {1}. {from} has sent the decision, so it releases the "
-     "locks."},
-    {"followsAbort", "Abort received: discard the changes, and unlock.",
-     "An aborted transaction leaves no trace in the data.", "Mohan et al. 1986, §2",
-     "{node} aborts its part of transaction {1}. {from} has sent the decision, so it releases the "
-     "locks."},
+    decisive(Usual,
+             {"votesYes", "Able to commit: log the changes, keep the locks, vote yes.",
+              "A yes vote is a promise to follow either decision, even after a crash.",
+              "Mohan et al. 1986, §2",
+              "{node} votes yes on transaction {1}, and is now in doubt. It logs its changes "
+              "first, and holds its locks until it knows the decision.",
+              "", "votesBeforeForced releasesAtPrepare"}),
+    decisive(Usual,
+             {"votesYesUnsafely", "Able to commit: vote yes, without securing the part.",
+              "The participant may be unable to keep its promise.", "Injected bug",
+              "{?parameters.mistake=releasesAtPrepare}{node} votes yes on transaction {1}, and "
+              "releases its locks although it is in doubt. | {node} votes yes on transaction {1} "
+              "before its changes are on disk, and is now in doubt.",
+              "mistake=votesBeforeForced|releasesAtPrepare"}),
+    decisive(Usual,
+             {"followsCommit", "Commit received: make the changes visible, and unlock.",
+              "A participant that has voted yes must follow the decision.", "Mohan et al. 1986, §2",
+              "{node} commits its part of transaction {1}, because {from} has sent the decision. "
+              "It releases the locks."}),
+    decisive(Usual,
+             {"followsAbort", "Abort received: discard the changes, and unlock.",
+              "An aborted transaction leaves no trace in the data.", "Mohan et al. 1986, §2",
+              "{node} aborts its part of transaction {1}, because {from} has sent the decision. It "
+              "releases the locks."}),
 };
 
 constexpr node::RuleRow doubtRules[] = {
     {"asksInDoubt", "In doubt: keep asking, and never decide alone.",
      "The coordinator may have decided either way.", "Mohan et al. 1986, §2.2",
-     "{node} asks {2} how transaction {1} ended. It has voted yes and knows no decision, so it can "
-     "only wait.",
+     "{node} is in doubt about transaction {1}, and asks {2} for the decision. It has voted yes, "
+     "so it can only wait.",
      "variant!=threePhase", "abortsAloneAfterYes"},
-    {"presumesAbort", "The coordinator has no record: presume abort.",
-     "A commit is remembered until every participant has acknowledged it.",
-     "Mohan et al. 1986, §2.2",
-     "{node} tells {from} that transaction {1} is aborted. It has no record of it, and never "
-     "forgets an unacknowledged commit.",
-     "variant!=presumedCommit"},
-    {"presumesCommit", "The coordinator has no record: presume commit.",
-     "An abort is remembered until every voter has acknowledged it.", "Mohan et al. 1986, §4",
-     "{node} tells {from} that transaction {1} is committed. It has no record of it, and never "
-     "forgets an unacknowledged abort.",
-     "variant=presumedCommit"},
+    decisive(Unusual,
+             {"abortsInDoubt", "In doubt for too long: abort alone.",
+              "The coordinator may have committed the transaction.", "Injected bug",
+              "{node} aborts transaction {1} alone, although it has voted yes and is in doubt.",
+              "mistake=abortsAloneAfterYes"}),
+    decisive(
+        Decision::Unusual,
+        {"recoversDecision", "After a crash, the log has a decision: send it again.",
+         "A logged decision is final, and participants may still be in doubt.",
+         "Mohan et al. 1986, §2.2",
+         "{?2}{node} restarts, finds the commit of transaction {1} in its log, and sends it again. "
+         "| {node} restarts, finds the abort of transaction {1} in its log, and sends it again."}),
+    decisive(Unusual,
+             {"abortsUndecided", "The log has participants but no decision: abort.",
+              "The votes are lost, and no commit was sent.", "Mohan et al. 1986, §4",
+              "{node} aborts transaction {1}, because it crashed before it had logged a decision.",
+              "variant=presumedCommit"}),
+    decisive(Unusual,
+             {"presumesAbort", "The coordinator has no record: presume abort.",
+              "A commit is remembered until every participant has acknowledged it.",
+              "Mohan et al. 1986, §2.2",
+              "{node} tells {from} that transaction {1} is aborted, because it has no record of "
+              "it. A coordinator never forgets an unacknowledged commit.",
+              "variant!=presumedCommit"}),
+    decisive(Unusual,
+             {"presumesCommit", "The coordinator has no record: presume commit.",
+              "An abort is remembered until every voter has acknowledged it.",
+              "Mohan et al. 1986, §4",
+              "{node} tells {from} that transaction {1} is committed, because it has no record of "
+              "it. A coordinator never forgets an unacknowledged abort.",
+              "variant=presumedCommit"}),
+    decisive(
+        Decision::Unusual,
+        {"followsGuess", "An operator makes a heuristic decision: apply it, and unlock.",
+         "Releasing the locks may matter more than atomicity.", "Common practice",
+         "{?2}{node} commits its part of transaction {1} on the order of {from}, without knowing "
+         "the real decision. It releases the locks. | {node} aborts its part of transaction {1} on "
+         "the order of {from}, without knowing the real decision. It releases the locks."}),
+    decisive(Loss,
+             {"recordsDamage", "The heuristic decision was wrong: record the damage.",
+              "Other transactions may have used the data, so it needs manual repair.",
+              "Common practice",
+              "{?2}{node} records heuristic damage, because transaction {1} committed and an "
+              "operator had aborted it here. | {node} records heuristic damage, because "
+              "transaction {1} aborted and an operator had committed it here."}),
 };
 
 constexpr node::RuleRow thirdPhaseRules[] = {
     {"preCommits", "All vote yes: send a pre-commit first.",
      "Then no node commits while a live participant is still uncertain.",
      "Bernstein et al. 1987, §7.5",
-     "{node} pre-commits transaction {1}. All participants have voted yes, but it does not commit "
-     "yet."},
+     "{node} pre-commits transaction {1}, because all participants have voted yes. It does not "
+     "commit yet."},
     {"becomesCommittable", "Pre-commit received: record and acknowledge it.",
      "With this knowledge, participants can commit without the coordinator.",
      "Bernstein et al. 1987, §7.5",
@@ -114,18 +211,37 @@ constexpr node::RuleRow thirdPhaseRules[] = {
      "that all voted yes."},
     {"asksForStates", "No decision arrives: ask the participants for their states.",
      "A crashed coordinator must not block the participants.", "Bernstein et al. 1987, §7.5",
-     "{node} takes over transaction {1}. No decision has come from {2}, so it collects the "
+     "{node} takes over transaction {1}, because no decision has come from {2}. It collects the "
      "participants' states.",
      "", "abortsAloneAfterYes"},
-    {"abortsUncertain", "No participant has pre-committed: abort.",
-     "Then no node has committed, provided that unresponsive nodes have really crashed.",
-     "Bernstein et al. 1987, §7.5",
-     "{node} aborts transaction {1} in place of the coordinator. No participant that it could "
-     "reach has pre-committed."},
+    decisive(Unusual,
+             {"abortsUncertain", "No participant has pre-committed: abort.",
+              "Then no node has committed, provided that unresponsive nodes have really crashed.",
+              "Bernstein et al. 1987, §7.5",
+              "{node} aborts transaction {1} for the coordinator, because no reachable participant "
+              "has pre-committed."}),
     {"spreadsPreCommit", "A participant has pre-committed: pre-commit all, then commit.",
      "The coordinator may have committed already.", "Bernstein et al. 1987, §7.5",
-     "{node} moves transaction {1} towards a commit. A participant has pre-committed, and the "
-     "uncertain ones must do so first."},
+     "{node} pre-commits transaction {1} for the coordinator, because a participant has "
+     "pre-committed. The uncertain participants must do so before the commit."},
+    decisive(Unusual,
+             {"commitsInstead", "The pre-commit round is complete: commit, and notify all.",
+              "Any node that takes over next reaches the same decision.",
+              "Bernstein et al. 1987, §7.5",
+              "{node} commits transaction {1} for the coordinator, because all others have "
+              "pre-committed or seem down."}),
+    decisive(Unusual,
+             {"decidesWithAll", "Restarted, and all report no decision: decide.",
+              "Only now is it certain that no node has decided.", "Bernstein et al. 1987, §7.5",
+              "{?2}{node} commits transaction {1} for the coordinator, because all nodes report "
+              "that none has decided. | {node} aborts transaction {1} for the coordinator, because "
+              "all nodes report that none has decided."}),
+    decisive(Unusual,
+             {"adoptsDecision", "A participant tells the coordinator a decision: adopt it.",
+              "A transaction has only one decision.", "Bernstein et al. 1987, §7.5",
+              "{?2}{node} adopts the commit of transaction {1} from {from}, because it had no "
+              "decision of its own. | {node} adopts the abort of transaction {1} from {from}, "
+              "because it had no decision of its own."}),
 };
 
 constexpr node::RuleRow terminationRules[] = {
@@ -143,24 +259,13 @@ constexpr node::RuleRow terminationRules[] = {
     {"countsReport", "A report arrives: keep it until all are in, or the timer expires.",
      "A single report can change the decision.", "Bernstein et al. 1987, §7.5",
      "{node} records the state that {from} reports for transaction {message.transaction}."},
-    {"commitsInstead", "The pre-commit round is complete: commit, and notify all.",
-     "Any node that takes over next reaches the same decision.", "Bernstein et al. 1987, §7.5",
-     "{node} commits transaction {1} in place of the coordinator. Every other participant is "
-     "ready, or presumed to have crashed."},
     {"asksAfterCrash", "Undecided after a restart: ask the others.",
      "The other nodes may have decided in the meantime.", "Bernstein et al. 1987, §7.5",
      "{node} asks the others how transaction {1} ended. They may have decided while it was down."},
     {"waitsForAll", "Restarted, and a report is missing: do not decide.",
      "The missing node may be the only one that knows the decision.", "Bernstein et al. 1987, §7.5",
-     "{node} leaves transaction {1} undecided. It has crashed since its vote, and has reports from "
-     "only {2} of {3}."},
-    {"decidesWithAll", "Restarted, and all report no decision: decide.",
-     "Only now is it certain that no node has decided.", "Bernstein et al. 1987, §7.5",
-     "{node} decides transaction {1} in place of the coordinator. All nodes have reported, and "
-     "none had decided."},
-    {"adoptsDecision", "A participant tells the coordinator a decision: adopt it.",
-     "A transaction has only one decision.", "Bernstein et al. 1987, §7.5",
-     "{node} adopts the decision on transaction {1} from {from}. It had none of its own."},
+     "{node} leaves transaction {1} in doubt, because it has restarted and has only {2} of {3} "
+     "reports."},
 };
 
 constexpr node::RuleRow clientRules[] = {
@@ -195,11 +300,6 @@ constexpr node::RuleRow memoryRules[] = {
      "After a crash, an undecided transaction must not look like a finished one.",
      "Mohan et al. 1986, §4", "{node} logs the participants of transaction {1}.",
      "variant=presumedCommit|threePhase"},
-    {"commitsReadOnly", "All votes are read-only: respond without a second phase.",
-     "No participant waits for the decision.", "Mohan et al. 1986, §3",
-     "{node} commits transaction {1} without a second phase. All participants have voted "
-     "read-only.",
-     "readOnlyVotes"},
     {"forgetsCommit", "A commit is sent: forget it immediately.",
      "Commit is presumed, so it needs no acknowledgement.", "Mohan et al. 1986, §4",
      "{node} forgets transaction {1} immediately. A later inquiry gets the presumed commit.",
@@ -218,10 +318,6 @@ constexpr node::RuleRow memoryRules[] = {
     {"dropsForgotten", "The coordinator is done with older transactions: forget their outcomes.",
      "Otherwise a participant would remember every transaction for ever.", "Lightcone's addition",
      "{node} records that {2} has no open transaction before {1}."},
-    {"abortsOrphan", "The coordinator has forgotten an unprepared transaction: abort it.",
-     "No Prepare will arrive, and the locks block other transactions.", "Lightcone's addition",
-     "{node} aborts its part of transaction {1}. {from} has forgotten that transaction before the "
-     "vote."},
 };
 
 constexpr node::RuleRow lossRules[] = {
@@ -245,61 +341,47 @@ constexpr node::RuleRow lossRules[] = {
     {"repeatsDecision", "A decision is not acknowledged: resend it.",
      "A participant in doubt holds its locks until it learns the decision.",
      "Mohan et al. 1986, §2.2",
-     "{node} resends its decision on transaction {1}. An acknowledgement is still missing."},
+     "{?2}{node} resends the commit of transaction {1}, because an acknowledgement is missing. | "
+     "{node} resends the abort of transaction {1}, because an acknowledgement is missing."},
     {"repeatsAnswer", "Duplicate operations or Prepare: repeat the response.",
      "Nothing is done twice, and no vote changes.", "Common practice",
      "{node} repeats its response for transaction {1}. The message from {from} is a duplicate."},
     {"acceptsLateDecision", "A decision for an inactive transaction: acknowledge it if required.",
      "Otherwise the coordinator could never forget the transaction.", "Mohan et al. 1986, §2",
-     "{node} receives the decision on transaction {1}. The transaction is not active here, so the "
+     "{?2}{node} receives the commit of transaction {1}, which is not active here. The data is "
+     "unchanged. | {node} receives the abort of transaction {1}, which is not active here. The "
      "data is unchanged."},
-    {"abortsAlone", "No vote yet, and the coordinator times out: abort unilaterally.",
-     "No commit is possible without this vote, so the locks can be released.",
-     "Bernstein et al. 1987, §7.4",
-     "{node} unilaterally aborts transaction {1}. It has not voted, and {2} has sent nothing about "
-     "it for twice the work timeout."},
     {"refusesWithoutPart", "The local part is aborted or missing: refuse work, and vote no.",
      "A participant cannot promise changes that it does not have.", "Common practice",
-     "{node} refuses transaction {1}. It holds no finished part of it."},
+     "{node} refuses transaction {1}, because it holds no finished part of it."},
     {"tellsDecision", "Asked about a known decision: send it.",
      "The sender is then no longer in doubt.", "Bernstein et al. 1987, §7.4",
-     "{node} tells {from} how transaction {1} ended. It knows the decision."},
+     "{?2}{node} tells {from} that transaction {1} is committed. | {node} tells {from} that "
+     "transaction {1} is aborted."},
     {"asksPeers", "In doubt: ask the other participants too.",
      "Another participant may know the decision while the coordinator is down.",
      "Bernstein et al. 1987, §7.4", "{node} also asks {2} about transaction {1}.", "cooperative"},
-};
-
-constexpr node::RuleRow peerRules[] = {
     {"cannotHelp", "Asked about an unknown decision: respond as uncertain.",
      "A guess could contradict the real decision.", "Bernstein et al. 1987, §7.4",
-     "{node} cannot help {from} with transaction {1}. It does not know the decision either."},
-    {"abortsWhenAsked", "Asked before voting: abort, and report the abort.",
-     "Without this yes vote, the decision can only be abort.", "Bernstein et al. 1987, §7.4",
-     "{node} aborts transaction {1}, and tells {from}. It has not voted yes, so no node can have "
-     "committed."},
+     "{node} cannot tell {from} how transaction {1} ended, because it does not know either.",
+     "cooperative or variant=threePhase"},
 };
 
 constexpr node::RuleRow restartRules[] = {
     {"startsCoordinator", "A coordinator starts: read the log, and reserve new numbers.",
      "Logged decisions stay valid, and no number is used twice.", "Mohan et al. 1986, §2.2",
-     "{node} starts from its log. Unfinished transactions there: {1}."},
-    {"abortsUndecided", "The log has participants but no decision: abort.",
-     "The votes are lost, and no commit was sent.", "Mohan et al. 1986, §4",
-     "{node} aborts transaction {1}. It crashed before it had logged a decision.",
-     "variant=presumedCommit"},
+     "{?1}{node} starts from its log. Unfinished transactions there: {1}. | {node} starts, and "
+     "finds no unfinished transaction in its log."},
     {"startsParticipant", "A participant starts: reacquire the locks of prepared transactions.",
      "A yes vote survives a crash, but unprepared work does not.", "Mohan et al. 1986, §2.2",
      "{node} starts from its log. Transactions in doubt there: {1}."},
     {"refusesLostPart", "The local part began before a crash: refuse work, and vote no.",
      "The locks were lost, so the values that were read may have changed.",
-     "Mohan et al. 1986, §2.2", "{node} refuses transaction {1}. It has lost its part in a crash."},
+     "Mohan et al. 1986, §2.2",
+     "{node} refuses transaction {1}, because it has lost its part in a crash."},
 };
 
 constexpr node::RuleRow guessRules[] = {
-    {"followsGuess", "An operator makes a heuristic decision: apply it, and unlock.",
-     "Releasing the locks may matter more than atomicity.", "Common practice",
-     "{node} ends its part of transaction {1} as {from} has decided. It releases the locks without "
-     "knowing the real decision."},
     {"refusesGuess", "The request identifies no transaction in doubt: refuse.",
      "A heuristic decision must not affect another transaction.", "Lightcone's addition",
      "{node} refuses the heuristic decision. The request does not clearly identify a transaction "
@@ -310,11 +392,8 @@ constexpr node::RuleRow guessRules[] = {
      "decision."},
     {"confirmsGuess", "The heuristic decision was right: close the transaction.",
      "The data is already correct.", "Common practice",
-     "{node} closes transaction {1}. The operator's heuristic decision was right."},
-    {"recordsDamage", "The heuristic decision was wrong: record the damage.",
-     "Other transactions may have used the data, so it needs manual repair.", "Common practice",
-     "{node} records heuristic damage in transaction {1}. The real decision is the opposite of the "
-     "operator's."},
+     "{?2}{node} learns that transaction {1} is committed, as the operator had decided. | {node} "
+     "learns that transaction {1} is aborted, as the operator had decided."},
 };
 
 constexpr node::GroupRow ruleGroups[] = {
@@ -327,8 +406,6 @@ constexpr node::GroupRow ruleGroups[] = {
     {"Clients and locks", clientRules, node::Shown::Folded},
     {"What the coordinator remembers", memoryRules, node::Shown::Folded},
     {"Lost and late messages", lossRules, node::Shown::Folded},
-    {"Cooperative termination", peerRules, node::Shown::Folded,
-     "cooperative or variant=threePhase"},
     {"Startup and crashes", restartRules, node::Shown::Folded},
     {"Heuristic decisions", guessRules, node::Shown::Folded},
 };

@@ -1,6 +1,75 @@
 #include "engine/protocols/two_phase_commit/pictures.h"
 
 namespace lightcone::protocols::two_phase_commit {
+namespace {
+
+std::vector<node::WordsCard> milestoneCards()
+{
+    using node::Voice;
+    std::vector<node::WordsCard> cards{
+        {"begins", "", "begins T{1}"},
+        {"reruns", "", "retries as T{2}"},
+        {"votesYes", "", "T{1}: in doubt"},
+        {"votesYesUnsafely", "", "T{1}: in doubt"},
+        {"votesReadOnly", "", "T{1}: read-only"},
+        {"votesNo", "", "T{1}: no", Voice::Refusal},
+        {"asksInDoubt", "", "still in doubt"},
+        {"preCommits", "", "T{1}: pre-commit"},
+        {"spreadsPreCommit", "", "T{1}: pre-commit"},
+        {"becomesCommittable", "", "pre-committed"},
+        {"asksForStates", "", "takes over T{1}"},
+        {"abortsFailedWork", "", "T{message.transaction}: abort", Voice::Refusal},
+        {"presumesAbort", "", "presumes abort", Voice::Refusal},
+        {"presumesCommit", "", "presumes commit", Voice::Consent},
+        {"recoversDecision", "", "{?2}log says commit", Voice::Consent},
+        {"recoversDecision", "", "log says abort", Voice::Refusal},
+        {"followsGuess", "", "{?2}forced commit"},
+        {"followsGuess", "", "forced abort"},
+        {"recordsDamage", "", "T{1}: damage", Voice::Refusal},
+        {"forgetsWhenConfirmed", "", "forgets T{1}"},
+    };
+    for (const auto* rule :
+         {"commits", "commitsUnlogged", "commitsInstead", "commitsReadOnly", "followsCommit"}) {
+        cards.push_back({rule, "", "T{1}: commit", Voice::Consent});
+    }
+    for (const auto* rule : {"decidesWithAll", "adoptsDecision"}) {
+        cards.push_back({rule, "", "{?2}T{1}: commit", Voice::Consent});
+    }
+    for (const auto* rule :
+         {"abortsOnNo", "abortsOnSilence", "abortsUncertain", "abortsUndecided", "followsAbort",
+          "abortsAlone", "abortsOrphan", "abortsWhenAsked", "abortsInDoubt", "dies", "endsLockWait",
+          "decidesWithAll", "adoptsDecision"}) {
+        cards.push_back({rule, "", "T{1}: abort", Voice::Refusal});
+    }
+    return cards;
+}
+
+std::vector<node::RoundCard> roundCards()
+{
+    const auto acknowledged = [](const char* name, const char* request, const char* title) {
+        return node::RoundCard{.name = name,
+                               .request = request,
+                               .number = "transaction",
+                               .title = title,
+                               .tally = "{1} of {2} acknowledge",
+                               .needs = "{node} has {1} of the {2} acknowledgements it needs",
+                               .won = "{peers} acknowledge"};
+    };
+    return {
+        {.name = "votes",
+         .request = "Prepare",
+         .number = "transaction",
+         .title = "Prepare T{1}",
+         .tally = "{1} of {2} votes",
+         .needs = "{node} has {1} of the {2} votes it needs",
+         .won = "{peers} agree"},
+        acknowledged("preCommit", "PreCommit", "PreCommit T{1}"),
+        acknowledged("commit", "Commit", "Commit T{1}"),
+        acknowledged("abort", "Abort", "Abort T{1}"),
+    };
+}
+
+} // namespace
 
 void describeNodes(node::Pictures& pictures)
 {
@@ -33,27 +102,8 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.inquiry", "", "1s"},
                             {"newRun.far.lockTimeout", "", "1s"},
                             {"newRun.far.restartAfter", "", "200ms"}});
-    pictures.milestones = {
-        {"votesYes", "", "T{1}: yes"},
-        {"votesReadOnly", "", "T{1}: read-only"},
-        {"votesNo", "", "T{1}: no", Voice::Refusal},
-        {"preCommits", "", "T{1}: pre-commit"},
-        {"abortsFailedWork", "", "T{message.transaction}: abort", Voice::Refusal},
-    };
-    for (const auto* rule : {"commits", "commitsInstead", "commitsReadOnly", "followsCommit"}) {
-        pictures.milestones.push_back({rule, "", "T{1}: commit", Voice::Consent});
-    }
-    for (const auto* rule :
-         {"abortsOnNo", "abortsOnSilence", "abortsUncertain", "abortsUndecided", "followsAbort",
-          "abortsAlone", "abortsOrphan", "abortsWhenAsked", "dies", "endsLockWait"}) {
-        pictures.milestones.push_back({rule, "", "T{1}: abort", Voice::Refusal});
-    }
-    pictures.rounds = {
-        {"votes", "Prepare", "transaction", "Prepare T{1}", "{1} of {2} votes"},
-        {"preCommit", "PreCommit", "transaction", "PreCommit T{1}", "{1} of {2} acknowledge"},
-        {"commit", "Commit", "transaction", "Commit T{1}", "{1} of {2} acknowledge"},
-        {"abort", "Abort", "transaction", "Abort T{1}", "{1} of {2} acknowledge"},
-    };
+    pictures.milestones = milestoneCards();
+    pictures.rounds = roundCards();
     pictures.examples = {{"transact", "", "transact [write a 1, write b 1]"},
                          {"transact", "", "transact [write a 2, write b 2]"},
                          {"read", "", "read a"}};

@@ -38,6 +38,12 @@ bool owesAnswer(Phase phase, const Part& part)
     }
 }
 
+std::ptrdiff_t votesOf(const Transaction& transaction, Ballot ballot)
+{
+    return std::ranges::count(transaction.parts, ballot,
+                              [](const auto& each) { return each.second.vote; });
+}
+
 std::uint64_t writtenBytes(const Operations& operations)
 {
     std::uint64_t bytes = 0;
@@ -119,28 +125,30 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
     part->second.vote = ballot;
     m_repeats.answer(id, from);
     recordVote(from, moment.now - transaction->since);
-    if (ballot == Ballot::No) {
+    // AC3: a commit needs every vote, so a single no decides the outcome.
+    const bool isVetoed = ballot == Ballot::No;
+    if (isVetoed) {
         markReportedFailure(out, id);
         out.applies("abortsOnNo", id);
         decideAbort(moment, id, Reason::VotedNo, out);
         return;
     }
     out.countsReply(rounds::votes(id), from);
-    const bool all = std::all_of(transaction->parts.begin(), transaction->parts.end(),
-                                 [](const auto& each) { return each.second.vote != Ballot::None; });
-    if (!all) {
-        out.applies("countsVote", id, transaction->parts.size());
+    const auto missing = votesOf(*transaction, Ballot::None);
+    if (missing > 0) { // Any missing vote can still be a no.
+        out.applies("countsVote", id, missing, firstWithoutVote(*transaction));
         out.hears(subjectOf(id), from);
         return;
     }
     out.winsRound(rounds::votes(id));
-    const bool hears =
-        std::any_of(transaction->parts.begin(), transaction->parts.end(),
-                    [](const auto& each) { return each.second.vote == Ballot::Yes; });
-    if (isVariant(Variant::ThreePhase) && hears) {
+    // §7.5: in three-phase commit, no node commits while a participant is still uncertain. Only a
+    // participant that has voted yes is uncertain.
+    const bool needsPreCommit =
+        isVariant(Variant::ThreePhase) && votesOf(*transaction, Ballot::Yes) > 0;
+    if (needsPreCommit) {
         preCommit(moment, id, out);
     } else {
-        decideCommit(moment, id, out);
+        decideCommit(moment, id, Decider::Coordinator, out);
     }
 }
 
@@ -196,7 +204,7 @@ void TwoPhaseCommit::resendRequests(const Moment& moment, TransactionId id, Out&
         break;
     case Phase::Committing:
     case Phase::Aborting:
-        out.applies("repeatsDecision", id);
+        out.applies("repeatsDecision", id, transaction.phase == Phase::Committing);
         sendDecision(id, transaction, out);
         break;
     case Phase::Recovering:

@@ -19,12 +19,13 @@ bool isTriedAgain(const Transaction& aborted, const Parameters& parameters)
 /// commit record to disk, and then sends Commit to the participants that voted yes. Without that
 /// record, the coordinator could crash and then abort a transaction that a participant has
 /// committed.
-void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Decider decider, Out& out)
 {
     auto& transaction = m_transactions.at(id);
     enterPhase(moment, transaction, Phase::Committing);
     out.ends(subjectOf(id));
     if (isVariant(Variant::ThreePhase)) {
+        out.abandonsRound(rounds::votes(id));
         out.abandonsRound(rounds::preCommit(id));
     }
     NodeSet hearers;
@@ -37,7 +38,9 @@ void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& o
     out.disarm(Timer::Work, id);
     out.disarm(Timer::Votes, id);
     out.note("decides: transaction {} is committed", id);
-    if (hearers.empty()) { // R*, PA: there is no second phase if all participants have only read.
+    // R*, PA: a participant that has only read needs no decision, and none has to be logged for it.
+    const bool isReadOnly = hearers.empty();
+    if (isReadOnly) {
         out.applies("commitsReadOnly", id);
         replyCommitted(id, transaction, out);
         forgetTransaction(id, out);
@@ -45,9 +48,10 @@ void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& o
     }
     const bool waits = needsAck(Outcome::Committed);
     const auto sync = hasBug(Mistake::TellsBeforeLogging) ? node::Sync::Lazy : node::Sync::Forced;
-    if (!hasBug(Mistake::TellsBeforeLogging)) {
-        out.applies("commits", id);
+    if (decider == Decider::Coordinator) {
+        out.applies(sync == node::Sync::Forced ? "commits" : "commitsUnlogged", id);
     }
+    // Rule: commits, commitsUnlogged
     out.write(DecisionRecord{id, Outcome::Committed, waits ? hearers : NodeSet{},
                              transaction.request, transaction.values},
               sync);

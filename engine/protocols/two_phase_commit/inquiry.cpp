@@ -13,6 +13,7 @@ void TwoPhaseCommit::requestDecision(const Moment& moment, TransactionId id, Out
     }
     const auto& branch = found->second;
     if (hasBug(Mistake::AbortsAloneAfterYes) && !branch.heuristic) {
+        out.applies("abortsInDoubt", id);
         out.note("has waited long enough, and aborts transaction {} alone", id);
         applyDecision(moment, id, Outcome::Aborted, out);
         return;
@@ -73,14 +74,9 @@ void TwoPhaseCommit::replyAsCoordinator(NodeId from, TransactionId id, Out& out)
             out.ignoresBecause("it has not decided yet");
             return; // The coordinator will send the decision once it has decided.
         }
-        out.applies("tellsDecision", id);
-    } else {
-        if (outcome == Outcome::Aborted) {
-            out.applies("presumesAbort", id);
-        }
-        if (outcome == Outcome::Committed) {
-            out.applies("presumesCommit", id);
-        }
+        out.applies("tellsDecision", id, outcome == Outcome::Committed);
+    } else { // Rule: presumesAbort, presumesCommit
+        out.applies(outcome == Outcome::Committed ? "presumesCommit" : "presumesAbort", id);
         out.note("knows nothing of transaction {}, and presumes that it was {}", id,
                  describe::nameOf(outcome));
     }
@@ -106,7 +102,7 @@ Outcome TwoPhaseCommit::presumedOutcome() const
 void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionId id, Out& out)
 {
     if (const auto known = m_outcomes.find(id); known != m_outcomes.end()) {
-        out.applies("tellsDecision", id);
+        out.applies("tellsDecision", id, known->second == Outcome::Committed);
         if (known->second == Outcome::Committed) {
             out.send(from, Commit{id});
         } else {
@@ -114,16 +110,16 @@ void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionI
         }
         return;
     }
-    const auto found = m_branches.find(id);
-    if (found != m_branches.end() && !found->second.participants.empty()) {
-        out.applies("cannotHelp", id);
-        out.send(from, Uncertain{id});
-        return;
-    }
-    if (found != m_branches.end()) {
+    if (mayAbortAlone(id)) {
         out.applies("abortsWhenAsked", id);
         abortUnilaterally(moment, id, Reason::Silence, out);
         out.send(from, Abort{id});
+        return;
+    }
+    const bool isInDoubtToo = m_branches.contains(id);
+    if (isInDoubtToo) {
+        out.applies("cannotHelp", id);
+        out.send(from, Uncertain{id});
         return;
     }
     if (const auto coordinator = m_placement->coordinatorOf(id); id < m_below[coordinator]) {
@@ -132,7 +128,7 @@ void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionI
         // the transaction was aborted, because the coordinator would have found a commit on its
         // disk.
         if (from == coordinator) {
-            out.applies("tellsDecision", id);
+            out.applies("tellsDecision", id, false);
             out.send(from, Abort{id});
         } else {
             out.applies("cannotHelp", id);

@@ -3,6 +3,8 @@
 #include "engine/node/marks.h"
 #include "engine/protocols/two_phase_commit/state.h"
 
+#include <algorithm>
+
 /// Marks record what a node waits for and why, so that delays and failures can be explained. This
 /// file has their subjects, and the marks that several files make.
 namespace lightcone::protocols::two_phase_commit {
@@ -34,6 +36,13 @@ constexpr node::Subject decision(TransactionId id, const Transaction& transactio
     return {transaction.phase == Phase::Committing ? "commit" : "abort", id};
 }
 } // namespace rounds
+
+/// Returns the first participant that has not voted. At least one vote must be missing.
+inline NodeId firstWithoutVote(const Transaction& transaction)
+{
+    const auto isSilent = [](const auto& each) { return each.second.vote == Ballot::None; };
+    return std::ranges::find_if(transaction.parts, isSilent)->first;
+}
 
 /// Marks a round that needs the reply of every participant that has not acknowledged a decision,
 /// and has not left with a read-only vote.

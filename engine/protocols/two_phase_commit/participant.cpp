@@ -12,55 +12,39 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
     const auto id = message.transaction;
     const auto found = m_branches.find(id);
     if (found == m_branches.end()) {
-        const auto known = m_outcomes.find(id);
-        if (m_readOnly.contains(id)) {
-            out.applies("repeatsAnswer", id);
-            out.send(from, VoteReadOnly{id});
-        } else if (id >= m_below[from]
-                   && (known == m_outcomes.end() || known->second == Outcome::Aborted)) {
-            if (message.boot != m_boot) {
-                out.applies("refusesLostPart", id);
-                markFailure(out, id, "lostPart", crashOf(message.boot));
-            } else {
-                out.applies("refusesWithoutPart", id);
-            }
-            voteNo(moment, from, id, "knows nothing of it", out);
-        } else {
-            out.ignoresBecause("transaction {} is over", id);
-        }
+        voteWithoutPart(moment, from, message, out);
         return;
     }
     auto& branch = found->second;
-    if (!branch.participants.empty()) {
-        if (!branch.heuristic) {
-            out.applies("repeatsAnswer", id);
-            out.send(from, VoteYes{id});
-        } else {
-            out.ignoresBecause("an operator has decided here");
-        }
+    const bool hasVotedYes = !branch.participants.empty(); // A vote never changes.
+    if (hasVotedYes && branch.heuristic) {
+        out.ignoresBecause("an operator has decided here");
         return;
     }
-    if (message.boot != m_boot) {
+    if (hasVotedYes) {
+        out.applies("repeatsAnswer", id);
+        out.send(from, VoteYes{id});
+        return;
+    }
+    // R*, §2: a yes vote promises that this part can commit, whatever happens next. A crash since
+    // the work has released the locks, so the values that were read may have changed.
+    const bool hasKeptLocks = message.boot == m_boot;
+    auto objection = reasonToVoteNo(branch);
+    // R*, PA: the outcome makes no difference to a participant that has written nothing.
+    const bool isReadOnly = branch.writes.empty() && parameters().readOnlyVotes;
+    if (!hasKeptLocks) {
         markFailure(out, id, "lostPart", crashOf(message.boot));
         out.applies("refusesLostPart", id);
         voteNo(moment, from, id, "has lost its part in a crash", out);
-        return;
-    }
-    if (!branch.worked) {
+    } else if (!branch.worked) {
         out.givesUp(subjectOf(id));
         out.applies("refusesWithoutPart", id);
         voteNo(moment, from, id, "has not done its part", out);
-        return;
-    }
-    if (auto objection = reasonToVoteNo(branch); !objection.empty()) {
+    } else if (!objection.empty()) {
         markFailure(out, id, "objection");
-        out.applies("votesNo", id);
         voteNo(moment, from, id, std::move(objection), out);
-        return;
-    }
-    out.disarm(Timer::Idle, id);
-    if (branch.writes.empty() && parameters().readOnlyVotes) {
-        // R*, PA: this participant has written nothing, so it does not need to learn the decision.
+    } else if (isReadOnly) {
+        out.disarm(Timer::Idle, id);
         out.note("votes read-only on transaction {}", id);
         out.applies("votesReadOnly", id);
         out.send(from, VoteReadOnly{id});
@@ -68,14 +52,48 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         m_readOnly.insert(id);
         out.ends(subjectOf(id));
         releaseLocks(moment, id, out);
+    } else {
+        voteYes(moment, from, message, branch, out);
+    }
+}
+
+/// Responds to a Prepare for a transaction of which this participant holds no part.
+void TwoPhaseCommit::voteWithoutPart(const Moment& moment, NodeId from, const Prepare& message,
+                                     Out& out)
+{
+    const auto id = message.transaction;
+    if (m_readOnly.contains(id)) {
+        out.applies("repeatsAnswer", id);
+        out.send(from, VoteReadOnly{id});
         return;
     }
-    // R*, §2: the participant forces a prepare record to disk before it sends its yes vote.
-    // Otherwise a crash could lose writes that the coordinator has decided to commit.
-    const auto sync = hasBug(Mistake::VotesBeforeForced) ? node::Sync::Lazy : node::Sync::Forced;
-    if (sync == node::Sync::Forced && !hasBug(Mistake::ReleasesAtPrepare)) {
-        out.applies("votesYes", id);
+    // A late duplicate must not get a no vote after the transaction has committed.
+    const auto known = m_outcomes.find(id);
+    const bool isOver =
+        id < m_below[from] || (known != m_outcomes.end() && known->second == Outcome::Committed);
+    if (isOver) {
+        out.ignoresBecause("transaction {} is over", id);
+        return;
     }
+    if (message.boot != m_boot) {
+        out.applies("refusesLostPart", id);
+        markFailure(out, id, "lostPart", crashOf(message.boot));
+    } else {
+        out.applies("refusesWithoutPart", id);
+    }
+    voteNo(moment, from, id, "knows nothing of it", out);
+}
+
+/// R*, §2: the participant forces a prepare record to disk before it sends its yes vote. Otherwise
+/// a crash could lose writes that the coordinator has decided to commit.
+void TwoPhaseCommit::voteYes(const Moment& moment, NodeId from, const Prepare& message,
+                             Branch& branch, Out& out)
+{
+    const auto id = message.transaction;
+    out.disarm(Timer::Idle, id);
+    const auto sync = hasBug(Mistake::VotesBeforeForced) ? node::Sync::Lazy : node::Sync::Forced;
+    const bool isSafe = sync == node::Sync::Forced && !hasBug(Mistake::ReleasesAtPrepare);
+    out.applies(isSafe ? "votesYes" : "votesYesUnsafely", id);
     out.write(PrepareRecord{id, message.participants, branch.writes}, sync);
     branch.participants = message.participants;
     branch.phase = Phase::InDoubt;
@@ -92,6 +110,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
 void TwoPhaseCommit::voteNo(const Moment& moment, NodeId from, TransactionId id, std::string why,
                             Out& out)
 {
+    out.applies("votesNo", id);
     out.note("votes no on transaction {}: {}", id, why);
     out.refusesBecause("{}", why);
     out.send(from, VoteNo{id, std::move(why)});
@@ -111,7 +130,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Commit& messa
     }
     const auto found = m_branches.find(id);
     if (found == m_branches.end()) {
-        out.applies("acceptsLateDecision", id);
+        out.applies("acceptsLateDecision", id, true);
         acknowledge(id, Outcome::Committed, out); // The first acknowledgement was lost.
     } else if (!found->second.participants.empty()) {
         if (!found->second.heuristic) {
@@ -144,7 +163,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
         out.disarm(Timer::Idle, id);
         out.disarm(Timer::Lock, id);
     } else {
-        out.applies("acceptsLateDecision", id);
+        out.applies("acceptsLateDecision", id, false);
     }
     if (id >= m_below[m_placement->coordinatorOf(id)]) {
         // Remember the abort, so that a late Work message does not start the transaction again.
@@ -170,8 +189,10 @@ void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outco
         out.write(AbortRecord{id}, sync);
     }
     out.note("transaction {} is {}", id, describe::nameOf(outcome));
-    if (branch.heuristic && *branch.heuristic != outcome) {
-        out.applies("recordsDamage", id);
+    // Other transactions may have used the guessed data, so a wrong guess cannot be undone.
+    const bool wasGuessedWrong = branch.heuristic && *branch.heuristic != outcome;
+    if (wasGuessedWrong) {
+        out.applies("recordsDamage", id, outcome == Outcome::Committed);
         m_damages[id] = *branch.heuristic;
         out.infers({"damage", 0}, "", {"guess", id});
         out.note("heuristic damage: an operator had decided that transaction {} was {} here", id,
@@ -179,7 +200,7 @@ void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outco
     } else if (!branch.heuristic && outcome == Outcome::Committed) {
         install(branch.writes, m_store);
     } else if (branch.heuristic) {
-        out.applies("confirmsGuess", id);
+        out.applies("confirmsGuess", id, outcome == Outcome::Committed);
     }
     m_outcomes[id] = outcome;
     m_branches.erase(found);

@@ -40,12 +40,15 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
         }
     }
     for (const auto& [id, pact] : disk.pacts) {
-        if (!pact.outcome && isVariant(Variant::PresumedCommit)) {
+        // R*, PC: the votes are lost, and without a logged decision no participant has committed.
+        const bool mustAbort = !pact.outcome && isVariant(Variant::PresumedCommit);
+        if (mustAbort) {
             out.applies("abortsUndecided", id);
             decideAbort(moment, id, Reason::Recovered, out);
             continue;
         }
-        if (pact.outcome) {
+        if (pact.outcome) { // R*, §2.2: a logged decision is final.
+            out.applies("recoversDecision", id, *pact.outcome == Outcome::Committed);
             out.note("has decided on transaction {}, and tells it again", id);
             const auto& transaction = m_transactions.at(id);
             markRoundOfAll(out, rounds::decision(id, transaction), transaction);

@@ -224,7 +224,7 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
         return;
     }
     auto& [transaction, branch] = *found;
-    out.applies("followsGuess", transaction);
+    out.applies("followsGuess", transaction, heuristic.outcome == Outcome::Committed);
     out.write(HeuristicRecord{transaction, heuristic.outcome});
     out.ends(subjectOf(transaction));
     out.learns({"guess", transaction}, "");

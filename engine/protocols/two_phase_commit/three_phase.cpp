@@ -70,7 +70,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
             });
         if (all) {
             out.winsRound(rounds::preCommit(id));
-            decideCommit(moment, id, out);
+            decideCommit(moment, id, Decider::Coordinator, out);
         }
         return;
     }
@@ -223,18 +223,22 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
         return;
     }
     if (termination.preCommits) {
-        if (waitedLongEnough || !status(Standing::Uncertain)) {
+        // TR4: every operational process has pre-committed. A silent process counts as crashed.
+        const bool mayCommit = waitedLongEnough || !status(Standing::Uncertain);
+        if (mayCommit) {
             out.applies("commitsInstead", id);
             decideAsCoordinator(moment, id, Outcome::Committed, out);
         }
         return;
     }
+    // A process that has pre-committed proves that all have voted yes.
     const bool committable = branch.phase == Phase::PreCommitted || status(Standing::Committable);
     if (branch.recovered) {
         // After a total failure, any process that is still down may have decided. So a recovered
         // process decides only if all processes have reported their states.
-        if (reports.size() == asked) {
-            out.applies("decidesWithAll", id);
+        const bool hasAllReports = reports.size() == asked;
+        if (hasAllReports) {
+            out.applies("decidesWithAll", id, committable);
             decideAsCoordinator(moment, id, committable ? Outcome::Committed : Outcome::Aborted,
                                 out);
         } else {
@@ -293,7 +297,7 @@ void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outco
         out.ignoresBecause("it does not wait for a decision");
         return;
     }
-    out.applies("adoptsDecision", id);
+    out.applies("adoptsDecision", id, outcome == Outcome::Committed);
     if (outcome == Outcome::Aborted) { // Rule: adoptsDecision
         if (transaction->phase == Phase::Recovering) {
             markFailure(out, id, "undecided", crashOf());
@@ -306,7 +310,7 @@ void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outco
     for (auto& [node, part] : transaction->parts) {
         part.vote = part.vote == Ballot::None ? Ballot::Yes : part.vote;
     }
-    decideCommit(moment, id, out);
+    decideCommit(moment, id, Decider::Participants, out);
 }
 
 } // namespace lightcone::protocols::two_phase_commit

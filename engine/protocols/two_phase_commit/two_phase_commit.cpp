@@ -43,13 +43,6 @@ int weightOf(Phase phase)
     return 0;
 }
 
-/// Returns the first participant that has not voted. At least one vote must be missing.
-NodeId firstWithoutVote(const Transaction& transaction)
-{
-    const auto isSilent = [](const auto& each) { return each.second.vote == Ballot::None; };
-    return std::find_if(transaction.parts.begin(), transaction.parts.end(), isSilent)->first;
-}
-
 /// Returns the transaction whose phase has the highest weight, and among equals the oldest. Returns
 /// end() if the map is empty.
 template <class Map>
@@ -122,7 +115,7 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
         } else if (findInPhase(about, {Phase::PreCommitting}) != nullptr) {
             out.applies("commitsDespiteSilence", about);
             // An unresponsive participant counts as crashed, and will ask for the decision.
-            decideCommit(moment, about, out);
+            decideCommit(moment, about, Decider::Coordinator, out);
         }
         break;
     case Timer::Rerun:
@@ -135,8 +128,10 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
         }
         break;
     case Timer::Idle:
-        out.applies("abortsAlone", about, m_placement->coordinatorOf(about));
-        abortUnilaterally(moment, about, Reason::Silence, out);
+        if (mayAbortAlone(about)) {
+            out.applies("abortsAlone", about, m_placement->coordinatorOf(about));
+            abortUnilaterally(moment, about, Reason::Silence, out);
+        }
         break;
     case Timer::Lock:
         abortUnilaterally(moment, about, Reason::LockTimeout, out);

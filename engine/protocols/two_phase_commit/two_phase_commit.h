@@ -101,6 +101,7 @@ private:
     void onMessage(const Moment&, NodeId, const Work&, Out&);
     void lockAndExecute(const Moment&, TransactionId, Out&);
     void executeOperations(Branch&) const;
+    [[nodiscard]] bool mayAbortAlone(TransactionId) const;
     void abortUnilaterally(const Moment&, TransactionId, Reason, Out&);
     void releaseLocks(const Moment&, TransactionId, Out&);
     void markBlocked(const LockRequest&, Out&);
@@ -126,7 +127,9 @@ private:
     [[nodiscard]] std::uint64_t loadOn(NodeId participant) const;
 
     // decision.cpp
-    void decideCommit(const Moment&, TransactionId, Out&);
+    /// In three-phase commit, the participants can decide before the coordinator does.
+    enum class Decider : std::uint8_t { Coordinator, Participants };
+    void decideCommit(const Moment&, TransactionId, Decider, Out&);
     void decideAbort(const Moment&, TransactionId, Reason, Out&);
     void sendDecision(TransactionId, const Transaction&, Out&) const;
     void endIfAcknowledged(TransactionId, Out&);
@@ -138,6 +141,8 @@ private:
     void onMessage(const Moment&, NodeId, const Prepare&, Out&);
     void onMessage(const Moment&, NodeId, const Commit&, Out&);
     void onMessage(const Moment&, NodeId, const Abort&, Out&);
+    void voteWithoutPart(const Moment&, NodeId, const Prepare&, Out&);
+    void voteYes(const Moment&, NodeId, const Prepare&, Branch&, Out&);
     void voteNo(const Moment&, NodeId, TransactionId, std::string why, Out&);
     void applyDecision(const Moment&, TransactionId, Outcome, Out&);
     void acknowledge(TransactionId, Outcome, Out&) const;

@@ -194,7 +194,9 @@ void TwoPhaseCommit::lockAndExecute(const Moment& moment, TransactionId id, Out&
         if (grant == LockResult::Granted) {
             continue;
         }
-        if (grant == LockResult::Dies) {
+        // Wait-die (Rosenkrantz et al.): if only older transactions wait, no cycle can form.
+        const bool mustDie = grant == LockResult::Dies;
+        if (mustDie) {
             out.note("transaction {} dies: it would wait for {}, and a younger one does not wait "
                      "for an older one",
                      id, requested.key);
@@ -297,12 +299,18 @@ std::string TwoPhaseCommit::reasonToVoteNo(const Branch& branch) const
     return {};
 }
 
-/// Aborts a transaction without the coordinator, which a participant may do until it has voted yes.
+/// Bernstein et al., §7.4: no commit is possible without this participant's yes vote. So until that
+/// vote, the participant may abort its part without the coordinator.
+bool TwoPhaseCommit::mayAbortAlone(TransactionId id) const
+{
+    const auto found = m_branches.find(id);
+    return found != m_branches.end() && found->second.participants.empty();
+}
+
 void TwoPhaseCommit::abortUnilaterally(const Moment& moment, TransactionId id, Reason reason,
                                        Out& out)
 {
-    const auto found = m_branches.find(id);
-    if (found == m_branches.end() || !found->second.participants.empty()) {
+    if (!mayAbortAlone(id)) {
         return;
     }
     if (reason == Reason::LockTimeout) {
@@ -316,7 +324,7 @@ void TwoPhaseCommit::abortUnilaterally(const Moment& moment, TransactionId id, R
     if (reason != Reason::Died) {
         out.givesUp(subjectOf(id));
     }
-    m_branches.erase(found);
+    m_branches.erase(id);
     m_outcomes[id] = Outcome::Aborted;
     out.disarm(Timer::Idle, id);
     out.disarm(Timer::Lock, id);

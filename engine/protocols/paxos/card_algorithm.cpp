@@ -32,7 +32,7 @@ constexpr node::RuleRow prepareRules[] = {
 
 constexpr node::RuleRow decreeRules[] = {
     decisive(
-        Decision::Unusual,
+        Unusual,
         {"proposesFound", "Promises report values: propose the one with the highest ballot.",
          "If a value was chosen, it is this one.", "Lamport 2001, §2.2",
          "{node} must propose {write.entries}, not {before.wants[2].command}. The newest value in "
@@ -93,7 +93,7 @@ constexpr node::RuleRow leaderRules[] = {
               "{node} steps down as leader of ballot {2}, because no quorum has responded for "
               "{parameters.electionTimeoutHigh}. Responsive acceptors: {1}."}),
     decisive(
-        Decision::Unusual,
+        Unusual,
         {"isDeposed", "The leader sees a higher ballot: step down.",
          "Another proposer may already be the leader.", "Lamport 2001, §3",
          "{node} steps down as leader of ballot {1}, because it has seen the higher ballot {2}."}),
@@ -121,7 +121,7 @@ constexpr node::RuleRow acceptorRules[] = {
      "accepts {message.entries} from slot {message.first} on, in ballot {message.ballot}.",
      "", "acceptsBeforeDurable"},
     decisive(
-        Decision::Loss,
+        Loss,
         {"replacesValue", "A higher ballot has another value: replace the accepted one.",
          "The old value was not chosen, or the higher ballot would have adopted it.",
          "Lamport 2001, §2.2",
@@ -139,7 +139,7 @@ constexpr node::RuleRow learnerRules[] = {
      "now has {2}, which is not yet a quorum. | {node} counts the acceptance of {3} for slot {1}. "
      "It now has {2}, which is not yet a quorum."},
     decisive(
-        Decision::Usual,
+        Usual,
         {"seesChosen", "A quorum has accepted in one ballot: the value is chosen.",
          "Every higher ballot will find the value, and propose it again.", "Lamport 2001, §2.2",
          "{?parameters.mode=single}{node} learns that {after.log[1]} is chosen, because a quorum "

@@ -56,7 +56,7 @@ constexpr node::RuleRow workRules[] = {
 
 constexpr node::RuleRow coordinatorRules[] = {
     decisive(
-        Decision::Usual,
+        Usual,
         {"abortsFailedWork", "A participant has aborted its part: abort.",
          "A transaction commits on all participants or on none.", "Common practice",
          "{?message.reason=died|lockTimeout}{node} aborts transaction {message.transaction}, "
@@ -92,7 +92,7 @@ constexpr node::RuleRow coordinatorRules[] = {
               "{node} commits transaction {1}, and announces the decision before it is on disk.",
               "mistake=tellsBeforeLogging"}),
     decisive(
-        Decision::Usual,
+        Usual,
         {"commitsReadOnly", "All votes are read-only: respond without a second phase.",
          "No participant waits for the decision.", "Mohan et al. 1986, §3",
          "{node} commits transaction {1} without a second phase, because all votes are read-only.",
@@ -106,7 +106,7 @@ constexpr node::RuleRow coordinatorRules[] = {
 
 constexpr node::RuleRow participantRules[] = {
     decisive(
-        Decision::Usual,
+        Usual,
         {"votesNo", "Unable to commit: vote no, and unlock.",
          "A single no decides the outcome, so there is nothing to wait for.",
          "Mohan et al. 1986, §2",
@@ -157,7 +157,7 @@ constexpr node::RuleRow doubtRules[] = {
               "{node} aborts transaction {1} alone, although it has voted yes and is in doubt.",
               "mistake=abortsAloneAfterYes"}),
     decisive(
-        Decision::Unusual,
+        Unusual,
         {"recoversDecision", "After a crash, the log has a decision: send it again.",
          "A logged decision is final, and participants may still be in doubt.",
          "Mohan et al. 1986, §2.2",
@@ -183,7 +183,7 @@ constexpr node::RuleRow doubtRules[] = {
               "it. A coordinator never forgets an unacknowledged abort.",
               "variant=presumedCommit"}),
     decisive(
-        Decision::Unusual,
+        Unusual,
         {"followsGuess", "An operator makes a heuristic decision: apply it, and unlock.",
          "Releasing the locks may matter more than atomicity.", "Common practice",
          "{?2}{node} commits its part of transaction {1} on the order of {from}, without knowing "

@@ -50,6 +50,18 @@ struct Zoom
     }
 };
 
+/// A choice of manual stepping that the picture marks: a message in flight, or an armed timer.
+struct ChoiceMark
+{
+    std::size_t index = 0; ///< in the list of choices
+    std::size_t number = 0; ///< the digit that takes the choice; 0 if there is none
+    EventId message{}; ///< none for a timer
+    NodeId node{}; ///< the timer's node
+    std::string timer{};
+    bool isSelected = false;
+    friend bool operator==(const ChoiceMark&, const ChoiceMark&) = default;
+};
+
 struct FocusedRequest;
 struct Perspective;
 
@@ -90,6 +102,18 @@ struct TopologyOptions
     std::shared_ptr<const Perspective> perspective{};
     /// If true, a run with few clients draws only the clients that have sent a request.
     bool hidesUnusedClients = false;
+    /// If false, as in a free run, only a hovered or highlighted message has a label, and a legend
+    /// names the kinds of messages.
+    bool labelsMessages = true;
+    std::vector<ChoiceMark> choices{};
+    /// If positive, messages are too fast to follow. The links then show the traffic of this last
+    /// span of time.
+    Duration trafficSpan{};
+    /// The members that get a button to restart or start them.
+    std::vector<NodeId> startableNodes{};
+    /// The height in pixels that stays free at the top, for the host's toolbar.
+    double toolbarHeight = 0;
+    std::string hint{}; ///< tells the user what to do next; moves nothing
 
     /// Returns the moment whose messages are drawn.
     [[nodiscard]] ReplayMoment momentOfMessages(const trace::ClusterState& state) const

@@ -69,6 +69,14 @@ public:
     /// lesson's stage selects the pictures.
     void setPresented(bool presented);
 
+    /// Puts a widget at the right end of the toolbar, and takes ownership.
+    void addToToolbar(QWidget* widget);
+
+    /// The nodes' share of the width beside the board, which the user changes by dragging the
+    /// divider. Zero selects the default.
+    [[nodiscard]] double nodesShare() const { return m_nodesShare; }
+    void setNodesShare(double share);
+
     /// While messages are not offered, the pointer reaches the link below a message.
     void setOffersMessages(bool offers) { m_offersMessages = offers; }
 
@@ -98,6 +106,8 @@ signals:
     void linkDialogRequested(lightcone::NodeId from, lightcone::NodeId to);
     /// placement() has changed.
     void placementChanged();
+    /// The user has dragged the divider.
+    void nodesShareChanged();
 
 protected:
     bool event(QEvent* event) override;
@@ -157,6 +167,7 @@ private:
     common::run::TraceScoped<std::optional<render::ReplayMoment>> m_replay{m_run};
     std::vector<std::string> m_hiddenFields;
     double m_scale = 0;
+    double m_nodesShare = 0;
     VisibleParts m_parts = VisibleParts::Both;
     QToolButton* m_boardSwitch = nullptr;
     bool m_isPresented = false;

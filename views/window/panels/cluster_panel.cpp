@@ -13,9 +13,6 @@
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/notice_bar.h"
-#include "views/window/stage/maximize_buttons.h"
-#include "views/window/stage/presentation_bar.h"
-#include "views/window/stage/run_controls.h"
 
 #include <filesystem>
 
@@ -26,8 +23,6 @@ ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topolog
     , m_view(topology)
     , m_lesson(new LessonStage(m_shared, topology, panels.notice(), m_stage))
 {
-    new MaximizeButtons(m_shared.theme, m_stage, topology);
-    m_stage.setPresentationBar(*new PresentationBar(m_shared, &m_stage));
     setTab({.id = PanelId::Cluster,
             .area = PanelArea::Upper,
             .title = tr("Topology"),
@@ -118,23 +113,20 @@ void ClusterPanel::setPath(const QString& path)
     showToolsOfLesson();
 }
 
-/// Shows the controls for sending requests or for manual stepping, if the lesson uses them.
+/// Offers the list of messages in flight, if the lesson picks messages.
 void ClusterPanel::showToolsOfLesson()
 {
     const auto& trace = m_shared.run.trace();
     const bool isLesson =
         trace && m_lesson->player().hasTexts() && !trace::capabilitiesOf(trace->about()).readsLines;
-    bool sends = false;
     bool picks = false;
     if (const auto parsed =
             scenario::parser::parseScenario(isLesson ? m_lesson->player().scenario() : "")) {
         for (const auto& line : parsed->lines) {
             const auto* act = std::get_if<faults::actions::Act>(&line.statement);
-            sends = sends || std::get_if<faults::actions::Request>(act) != nullptr;
             picks = picks || std::get_if<faults::actions::MessageAction>(act) != nullptr;
         }
     }
-    m_panels.controls().showRequestRow(sends);
     m_stage.setOffered(PanelId::InFlight, picks);
     m_stage.setNarrated(isLesson);
 }

@@ -52,11 +52,29 @@ std::vector<std::string> partsOf(const std::string& text)
 
 } // namespace
 
+namespace {
+
+/// Returns true if the mark joins a number and one word, as in "reports 1: blue". Neither half
+/// means anything alone.
+bool joinsPair(std::string_view text, std::size_t place, std::string_view mark)
+{
+    const auto before = text.substr(0, place);
+    const auto number = before.substr(before.rfind(' ') + 1);
+    const auto after = text.substr(place + mark.size());
+    return (mark == ": " || mark == "：") && !number.empty()
+        && number.find_first_not_of("0123456789") == std::string_view::npos
+        && !after.substr(0, after.find(", ")).contains(' ');
+}
+
+} // namespace
+
 std::string shortForm(const std::string& text)
 {
     auto end = text.size();
     for (const std::string_view mark : {", ", ": ", "，", "："}) {
-        end = std::min(end, text.find(mark));
+        if (const auto place = text.find(mark); place < end && !joinsPair(text, place, mark)) {
+            end = place;
+        }
     }
     // A cut inside a list keeps the list's end: "transact [write a 1, …]".
     const auto kept = text.substr(0, end);

@@ -8,7 +8,8 @@
 /// Functions that fit texts into a given width.
 namespace lightcone::render {
 
-/// Returns the text up to its first ", " or ": ", or the whole text if it has neither.
+/// Returns the text up to its first ", " or ": ", or the whole text if it has neither. A pair such
+/// as "1: blue" stays whole.
 std::string shortForm(const std::string& text);
 
 /// Returns the text, shortened with … if it is wider than `room`; empty if nothing fits. This cuts

@@ -3,6 +3,7 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/names.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/event_text.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/node_conditions.h"
 #include "engine/trace/queues.h"
@@ -72,6 +73,20 @@ void TimelineIndex::grow(EventId last)
     indexLaneChanges(EventId(end));
 }
 
+bool TimelineIndex::isSentByUser(const trace::Event& request)
+{
+    // A request that had to wait for a free client has a note between itself and its action.
+    const auto& events = trace();
+    const bool hasWaited = request.cause && events[request.cause].kind == Kind::Note;
+    const auto act = hasWaited ? events[request.cause].cause : request.cause;
+    if (!act || act == m_loadAct || events[act].kind != Kind::Act) {
+        return false;
+    }
+    const auto line = trace::textOf(events[act]);
+    m_loadAct = line == "load" || line.starts_with("load ") ? act : m_loadAct;
+    return act != m_loadAct;
+}
+
 void TimelineIndex::indexEvent(EventId id, const trace::Event& event)
 {
     const auto number = static_cast<std::uint32_t>(id.value);
@@ -91,6 +106,7 @@ void TimelineIndex::indexEvent(EventId id, const trace::Event& event)
         if (isClient(event.node)) {
             m_requestsByClient[event.node].push_back(number);
             m_requests.push_back(number);
+            (isSentByUser(event) ? m_usersRequests : m_loadRequests).push_back(number);
             m_ends.push_back(0);
             m_open.push_back(number);
         }

@@ -96,6 +96,13 @@ public:
     /// Returns the Request events of all clients, in order.
     [[nodiscard]] const std::vector<std::uint32_t>& requests() const { return m_requests; }
 
+    /// Returns the Request events that a user has sent one by one, and all others, each in order.
+    [[nodiscard]] const std::vector<std::uint32_t>& usersRequests() const
+    {
+        return m_usersRequests;
+    }
+    [[nodiscard]] const std::vector<std::uint32_t>& loadRequests() const { return m_loadRequests; }
+
     /// Returns the lane changes of each node, in order.
     [[nodiscard]] const std::map<NodeId, std::vector<trace::LaneChange>>& lanes() const
     {
@@ -130,6 +137,7 @@ public:
 
 private:
     void indexEvent(EventId id, const trace::Event& event);
+    [[nodiscard]] bool isSentByUser(const trace::Event& request);
     void indexLaneChanges(EventId last);
     void recordEnd(EventId begun, EventId by);
 
@@ -158,6 +166,9 @@ private:
     analysis::requests::RequestModel m_model{trace(), EventId{}};
     std::map<NodeId, std::vector<std::uint32_t>> m_requestsByClient;
     std::vector<std::uint32_t> m_requests;
+    std::vector<std::uint32_t> m_usersRequests;
+    std::vector<std::uint32_t> m_loadRequests;
+    EventId m_loadAct; ///< the newest action that is known to have started a load
     /// For each of m_requests: its 1-based index in RequestModel::ended().
     std::vector<std::uint32_t> m_ends;
     std::uint32_t m_endCount = 0;

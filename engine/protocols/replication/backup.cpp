@@ -144,9 +144,12 @@ bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, 
     while (first <= end && epochAt(first) == ship.entries[first - ship.after - 1].epoch) {
         ++first;
     }
-    const bool parts = first <= end && first <= lastIndex();
-    const auto cut = parts ? first : firstSurplusIndex(ship, end);
-    if (cut <= lastIndex()) {
+    // Two entries with one index conflict if different views have accepted them.
+    const bool conflicts = first <= end && first <= lastIndex();
+    const auto cut = conflicts ? first : firstSurplusIndex(ship, end);
+    // All copies must follow the history of the current view, so the sender's log wins.
+    const bool mustDiscard = cut <= lastIndex();
+    if (mustDiscard) {
         if (cut <= keeps) {
             m_partsAt = cut;
             out.refusesBecause("its snapshot has other writes");
@@ -154,10 +157,8 @@ bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, 
             requestEntries(moment, from, 0, out);
             return false;
         }
-        if (parts || !hasBug(Mistake::TrustsOldHeartbeats)) {
-            out.applies("discardsWrites", cut, m_epoch);
-        }
-        LogStorage(m_node).discardFrom(cut, out);
+        LogStorage(m_node).discardFrom(cut, out); // Rule: discardsWrites
+        out.applies("discardsWrites", cut, m_epoch);
     } else if (first > end) {
         out.applies("confirmsHeartbeat", end);
     }

@@ -4,117 +4,231 @@
 namespace lightcone::protocols::replication {
 namespace {
 
+using enum node::Decision;
+using node::decisive;
+using node::routine;
+
 constexpr node::RuleRow writeRules[] = {
     {"ordersWrite", "A write reaches the view's first node: number it, save it, ship it.",
      "One node puts all writes in order.", "van Renesse and Schneider 2004, §3",
+     "{node} numbers {appended} from {from} as write {1}, and ships it. It is the first node of "
+     "view {2}. | "
      "{node} accepts the write from {from} as number {1}. It is the first node of view {2}."},
     {"storesWrites", "Shipped writes extend the log: save them, and only then acknowledge.",
      "The sender counts this copy, so it must survive a crash.",
      "van Renesse and Schneider 2004, §3",
+     "{node} stores {appended} from {from}. It acknowledges the writes up to {1} once they are on "
+     "disk. | "
      "{node} stores the writes from {from} up to number {1}. It acknowledges them once they are on "
      "disk.",
      "", "acknowledgesOnReceipt"},
     {"asksForGap", "There is a gap before the shipped writes: request the missing ones.",
      "A log must have no gaps.", "Common practice",
-     "{node} asks {from} for the writes from number {1} on. The sender is already at "
-     "{message.after}."},
-    {"notesCopy", "A node acknowledges: record its log position.",
-     "These positions show which writes are safe, and what to ship next.",
-     "van Renesse and Schneider 2004, §3",
-     "{node} records that {from} has the writes up to number {1}."},
-    {"commitsWithAll", "Every backup has a write: execute it, and respond.",
-     "Then any backup can take over without data loss.", "Alsberg and Day 1976",
-     "{node} commits the writes up to number {1}. Every backup in its view has them.",
-     "strategy=primaryBackup and acknowledge=sync"},
-    {"commitsWithSome", "Enough backups have a write: execute it, and respond.",
-     "The write survives a failover, and the slowest backup adds no delay.", "Common practice",
-     "{node} commits the writes up to number {1}. The required number of backups have them.",
-     "strategy=primaryBackup and acknowledge=semiSync"},
-    {"commitsAlone", "The primary has a write: respond without waiting for backups.",
-     "Latency is low, but a failover can lose the write.", "Gray et al. 1996, §1",
-     "{node} commits the writes up to number {1}. It waits for no backup, so they may be on its "
-     "disk alone.",
-     "strategy=primaryBackup and acknowledge=async"},
-    {"commitsAtTail", "A write reaches the tail: execute it, and acknowledge upstream.",
-     "The write has passed through every node of the chain.", "van Renesse and Schneider 2004, §3",
-     "{node} commits the writes up to number {1}. It is the tail, so the whole chain has them.",
-     "strategy=chain"},
-    {"executesCommitted", "Writes are reported as committed: execute them in order.",
-     "The same writes in the same order give the same data.", "Terrace and Freedman 2009, §2.3",
-     "{node} executes the writes up to number {1}. {from} has reported that they are committed."},
+     "{node} asks {from} for the writes from number {1} on, because its log would have a gap. The "
+     "sender is already at {message.after}."},
+    routine({"notesCopy", "A node acknowledges: record its log position.",
+             "These positions show which writes are safe, and what to ship next.",
+             "van Renesse and Schneider 2004, §3",
+             "{?2}{node} counts the copy of {after.log[1]} on {from}, and still waits for "
+             "{after.waitsFor}. | "
+             "{?1}{node} records that {from} has the writes up to number {1}. | "
+             "{node} records that {from} has no writes yet."}),
+    decisive(
+        Usual,
+        {"commitsWithAll", "Every backup has a write: execute it, and respond.",
+         "Then any backup can take over without data loss.", "Alsberg and Day 1976",
+         "{?!2}{node} commits {committed} alone, because its view has no backup. | "
+         "{node} commits {committed}, because every backup in its view has a copy. | "
+         "{node} commits the writes up to number {1}, because every backup in its view has them.",
+         "strategy=primaryBackup and acknowledge=sync"}),
+    decisive(Usual,
+             {"commitsWithSome", "Enough backups have a write: execute it, and respond.",
+              "The write survives a failover, and the slowest backup adds no delay.",
+              "Common practice",
+              "{?!2}{node} commits {committed} alone, because its view has no backup. | "
+              "{node} commits {committed}, because enough backups have a copy. | "
+              "{node} commits the writes up to number {1}, because enough backups have them.",
+              "strategy=primaryBackup and acknowledge=semiSync"}),
+    decisive(Usual,
+             {"commitsAlone", "The primary has a write: respond without waiting for backups.",
+              "Latency is low, but a failover can lose the write.", "Gray et al. 1996, §1",
+              "{node} commits {committed} without waiting for a backup. Its own disk may have the "
+              "only copy. | "
+              "{node} commits the writes up to number {1} without waiting for a backup.",
+              "strategy=primaryBackup and acknowledge=async"}),
+    decisive(
+        Usual,
+        {"commitsAtTail", "A write reaches the tail: execute it, and acknowledge upstream.",
+         "The write has passed through every node of the chain.",
+         "van Renesse and Schneider 2004, §3",
+         "{node} commits {committed}, because it is the tail, so the whole chain has a copy. | "
+         "{node} commits the writes up to number {1}, because it is the tail, so the whole chain "
+         "has them.",
+         "strategy=chain"}),
+    routine({"executesCommitted", "Writes are reported as committed: execute them in order.",
+             "The same writes in the same order give the same data.",
+             "Terrace and Freedman 2009, §2.3",
+             "{node} executes {committed}, which {from} reports as committed. | "
+             "{node} executes the writes up to number {1}, which {from} reports as committed."}),
 };
 
 constexpr node::RuleRow readRules[] = {
-    {"answersRead", "A read reaches the committing node: serve it from local data.",
-     "While its lease is valid, no other node commits.", "van Renesse and Schneider 2004, §3",
-     "{node} serves the read from {from}. It is the node that commits in view {2}, and has "
-     "executed the writes up to {1}."},
-    {"readsAtBackup", "A read reaches a backup: serve it, even if the value is stale.",
-     "Backup reads take load off the primary.", "Gray et al. 1996, §1",
-     "{node} serves the read of {from} locally. Its copy has the writes up to {1}, and the primary "
-     "may be ahead.",
-     "strategy=primaryBackup and reads=any"},
+    decisive(Usual,
+             {"answersRead", "A read reaches the committing node: serve it from local data.",
+              "While its lease is valid, no other node commits.",
+              "van Renesse and Schneider 2004, §3",
+              "{?sent.outcome=found}{node} returns {message.key}={sent.value} to {from}. No other "
+              "node commits in view {2}, so its copy is up to date. | "
+              "{?sent.outcome=notFound}{node} tells {from} that {message.key} has no value. No "
+              "other node commits in view {2}, so its copy is up to date. | "
+              "{node} reads {message.key} locally for {from}. No other node commits in view {2}, "
+              "so its copy is up to date."}),
+    decisive(Usual,
+             {"readsAtBackup", "A read reaches a backup: serve it, even if the value is stale.",
+              "Backup reads take load off the primary.", "Gray et al. 1996, §1",
+              "{?sent.outcome=found}{node} returns {message.key}={sent.value} to {from}, although "
+              "the primary may be ahead. Its copy has the writes up to {1}. | "
+              "{?sent.outcome=notFound}{node} tells {from} that {message.key} has no value, "
+              "although the primary may be ahead. Its copy has the writes up to {1}. | "
+              "{node} reads {message.key} locally for {from}, although the primary may be ahead. "
+              "Its copy has the writes up to {1}.",
+              "strategy=primaryBackup and reads=any"}),
     {"keepsSession", "The backup is behind the client's session: redirect to the primary.",
      "A client must not see time run backwards.", "Terry et al. 1994, §3",
-     "{node} redirects {from} to {1}. The client's session includes a write that this backup has "
-     "not executed.",
+     "{node} redirects {from} to {1}, because it lacks a write that the client's session includes.",
      "strategy=primaryBackup and reads=any and guarantees!=none"},
     {"boundsStaleness", "The backup may be too stale: redirect to the primary.",
      "An isolated backup would return increasingly stale values.", "Common practice",
-     "{node} redirects {from} to {1}. Its copy may be more than {parameters.maxStaleness} old.",
+     "{node} redirects {from} to {1}, because its copy may be more than {parameters.maxStaleness} "
+     "old.",
      "strategy=primaryBackup and reads=any and maxStaleness"},
-    {"readsClean", "The key is clean, with no uncommitted write: serve the read locally.",
-     "Every write passes this node before the tail commits it.", "Terrace and Freedman 2009, §2.3",
-     "{node} serves the read from {from} locally. It has no uncommitted write of {message.key}.",
-     "strategy=chain and reads=any"},
+    decisive(Usual,
+             {"readsClean", "The key is clean, with no uncommitted write: serve the read locally.",
+              "Every write passes this node before the tail commits it.",
+              "Terrace and Freedman 2009, §2.3",
+              "{?sent.outcome=found}{node} returns {message.key}={sent.value} to {from}, because "
+              "it has no uncommitted write of that key. | "
+              "{?sent.outcome=notFound}{node} tells {from} that {message.key} has no value, "
+              "because it has no uncommitted write of that key. | "
+              "{node} reads {message.key} locally for {from}, because it has no uncommitted write "
+              "of that key.",
+              "strategy=chain and reads=any"}),
     {"asksTail", "The key has an uncommitted write: ask the tail what is committed.",
      "The tail may or may not have returned the new value already.",
      "Terrace and Freedman 2009, §2.3",
-     "{node} asks {1} before it responds to {from}. It does not know whether its newest write of "
-     "{message.key} is committed.",
+     "{node} asks the tail {1}, because its newest write of {message.key} may not be committed. "
+     "The read of {from} waits for the response.",
      "strategy=chain and reads=any"},
+    {"tellsCommitted", "The tail is queried: respond with the last committed number.",
+     "The querying node already has the values.", "Terrace and Freedman 2009, §2.3",
+     "{node} tells {from} that the writes up to {1} are committed.",
+     "strategy=chain and reads=any"},
+    decisive(Usual,
+             {"readsAsTailSays", "The tail responds: execute up to its number, and serve the read.",
+              "The client sees what the tail would have returned.",
+              "Terrace and Freedman 2009, §2.3",
+              "{?sent.outcome=found}{node} returns {after.answered.key}={sent.value}, because the "
+              "tail has committed the writes up to {message.commit}. | "
+              "{node} serves a waiting read, because the tail has committed the writes up to "
+              "{message.commit}.",
+              "strategy=chain and reads=any"}),
 };
 
 constexpr node::RuleRow failoverRules[] = {
-    {"stopsServing", "The lease has expired: stop serving.", "The monitor may replace this node.",
-     "Common practice", "{node} stops serving. It no longer has a valid lease from the monitor.",
-     "", "noFencing"},
-    {"removesMember", "A member's lease has definitely expired: create a view without it.",
-     "Writes no longer wait for that member, and it cannot be serving.",
-     "van Renesse and Schneider 2004, §3",
-     "{node} removes {1} from the view. It has granted {1} no lease for over "
-     "{parameters.suspectAfter}, as with any member that is unresponsive or partitioned from the "
-     "others.",
-     "", "noFencing"},
+    decisive(Unusual,
+             {"stopsServing", "The lease has expired: stop serving.",
+              "The monitor may replace this node.", "Common practice",
+              "{node} stops serving in view {1}, because it no longer has a valid lease.", "",
+              "noFencing"}),
+    decisive(Unusual,
+             {"removesMember", "A member's lease has definitely expired: create a view without it.",
+              "Writes no longer wait for that member, and it cannot be serving.",
+              "van Renesse and Schneider 2004, §3",
+              "{node} forms view {2} without {1}, because the lease of {1} has expired. It has "
+              "granted {1} no lease for over {parameters.suspectAfter}, as with any member that is "
+              "unresponsive or partitioned from the others.",
+              "", "noFencing"}),
+    decisive(Unusual,
+             {"replacesHead",
+              "The head's lease has definitely expired: make its successor the head.",
+              "Writes that only the old head had were never acknowledged.",
+              "van Renesse and Schneider 2004, §3",
+              "{node} makes {2} the head of view {3}, because the lease of {1} has expired. It has "
+              "granted {1} no lease for over {parameters.suspectAfter}, as with any member that is "
+              "unresponsive or partitioned from the others.",
+              "strategy=chain", "noFencing"}),
+    decisive(Unusual,
+             {"replacesTail",
+              "The tail's lease has definitely expired: make its predecessor the tail.",
+              "The predecessor has every write that the old tail had.",
+              "van Renesse and Schneider 2004, §3",
+              "{node} makes {2} the tail of view {3}, because the lease of {1} has expired. It has "
+              "granted {1} no lease for over {parameters.suspectAfter}, as with any member that is "
+              "unresponsive or partitioned from the others.",
+              "strategy=chain", "noFencing"}),
     {"beginsFailover", "The primary's lease has definitely expired: seal the backups' logs.",
      "Logs can be compared only when they no longer grow.", "Common practice",
-     "{node} looks for a successor to {1}. It has not renewed that lease for over "
-     "{parameters.suspectAfter}, and asks the backups where their logs end.",
+     "{node} asks the backups to seal their logs, because the lease of the primary {1} has "
+     "expired. It has not renewed that lease for over {parameters.suspectAfter}.",
      "strategy=primaryBackup", "noFencing"},
     {"seals", "Asked to seal: reject the old view, and report the last log position.",
      "The old primary then gets no more acknowledgements from this node.", "Common practice",
      "{node} seals its log at write {1}. It accepts no more writes from views before "
      "{message.epoch}.",
      "strategy=primaryBackup"},
-    {"promotes", "The logs are sealed: promote the most up-to-date backup.",
-     "Writes that the new primary does not have are lost.", "Common practice",
-     "{node} makes {1} the primary of view {3}. Its log ends at write {2}, and no backup that "
-     "responded is ahead.",
-     "strategy=primaryBackup", "promotesLaggard"},
+    decisive(Unusual,
+             {"promotes", "The logs are sealed: promote the most up-to-date backup.",
+              "Writes that the new primary does not have are lost.", "Common practice",
+              "{node} promotes {1} to primary of view {3}, because no sealed log is more up to "
+              "date. The log of {1} ends at write {2}.",
+              "strategy=primaryBackup", "promotesLaggard"}),
     {"takesView", "A newer view arrives: save it, and assume the assigned role.",
      "All nodes follow the single sequence of views that the monitor decides.",
      "van Renesse and Schneider 2004, §3",
-     "{node} learns of view {1} from {from}. That view consists of {after.members}."},
-    {"discardsWrites", "Local writes are not in the new view's log: discard them.",
-     "All copies must follow one history.", "Common practice",
-     "{node} discards its writes from number {1} on. The log that {from} ships in view {2} does "
-     "not include them."},
+     "{?2}{node} learns of view {1}, which consists of {write.view.members}. | "
+     "{node} learns that it is not in view {1}. It must catch up before it is admitted again."},
+    decisive(Usual,
+             {"takesRole",
+              "The view makes this node the primary, head or tail, and it has a lease: serve.",
+              "While the lease is valid, the monitor gives that role to no other node.",
+              "Common practice",
+              "{?parameters.strategy=primaryBackup}{node} is now the primary of view {1}. | "
+              "{?2}{node} is now the tail of view {1}. | "
+              "{node} is now the head of view {1}."}),
+    decisive(Usual,
+             {"stepsDown", "A newer view gives this node's role to another node: stop serving.",
+              "Only one node may order the writes, and only one may commit them.",
+              "van Renesse and Schneider 2004, §3",
+              "{?parameters.strategy=primaryBackup}{node} steps down, because {3} is the primary "
+              "of view {1}. | "
+              "{?2}{node} stops committing, because {3} is the tail of view {1}. | "
+              "{node} steps down, because {3} is the head of view {1}."}),
+    decisive(
+        Loss,
+        {"discardsWrites", "Local writes are not in the new view's log: discard them.",
+         "All copies must follow one history.", "Common practice",
+         "{?message.done}{node} discards its writes from {before.log[1]} on, because the snapshot "
+         "of {from} lacks them. | "
+         "{?message.done}{node} discards its writes from number {1} on, because the snapshot of "
+         "{from} lacks them. | "
+         "{?parameters.strategy=chain}{node} discards {discarded}, because its log must be a "
+         "prefix of the log of {from}. | "
+         "{node} discards {discarded}, which the primary {from} of view {2} does not have. | "
+         "{node} discards its writes from number {1} on, which {from} does not ship in view {2}."}),
     {"asksToAdmit", "A node outside the view has caught up: ask to admit it.",
      "A member must be able to take over.", "van Renesse and Schneider 2004, §3",
-     "{node} asks the monitor to admit {1}. That node has caught up to write {2}."},
-    {"admits", "Asked to admit a live node: append it to the view.",
-     "The cluster regains its replication factor.", "van Renesse and Schneider 2004, §3",
-     "{node} admits {1} in view {2}. {from} has reported that {1} has caught up."},
+     "{node} asks the monitor to admit {1}, which has caught up to write {2}."},
+    decisive(Unusual,
+             {"admits", "Asked to admit a live node: append it to the view.",
+              "The cluster regains its replication factor.", "van Renesse and Schneider 2004, §3",
+              "{?parameters.strategy=chain}{node} admits {1} as the tail of view {2}, because {1} "
+              "has caught up with {from}. | "
+              "{node} admits {1} as a backup in view {2}, because {1} has caught up with {from}."}),
+    decisive(
+        Unusual,
+        {"admitsHeirs", "The members have lost their data: readmit nodes that still have it.",
+         "Otherwise the view would consist of empty disks.", "Lightcone's addition",
+         "{node} readmits {message.view.members} in view {1}, because {from} has lost its data."}),
 };
 
 constexpr node::RuleRow coordinatorRules[] = {
@@ -124,67 +238,116 @@ constexpr node::RuleRow coordinatorRules[] = {
      "{parameters.n}."},
     {"looksFirst", "A write must know which versions it replaces: read first.",
      "The new version must supersede the old ones, regardless of clocks.", "Lightcone's addition",
-     "{node} reads {message.key} before it writes for {from}. It must know the versions that the "
-     "write replaces.",
-     "", "trustsClocks"},
+     "{node} first reads {message.key}, to learn which versions the write of {from} replaces.", "",
+     "trustsClocks"},
     {"countsAnswer", "A replica responds, but there is no quorum yet: wait.",
      "With R + W > N, every read quorum overlaps every write quorum.", "DeCandia et al. 2007, §4.5",
-     "{node} counts the response from {1}. It has {2}, and needs {3}."},
-    {"answersWithQuorum", "R replicas have responded to a read: return the newest versions.",
-     "A smaller set of replicas could have missed a write.", "DeCandia et al. 2007, §4.5",
-     "{node} responds to a read. It has a quorum, with responses from {1} of the nodes. Newest "
-     "values among them: {2}.",
-     "", "weakQuorums"},
+     "{node} counts the response from {1}, and has {2} of the {3} it needs."},
+    decisive(
+        Usual,
+        {"answersWithQuorum", "R replicas have responded to a read: return the newest versions.",
+         "A smaller set of replicas could have missed a write.", "DeCandia et al. 2007, §4.5",
+         "{?2=1}{node} returns {before.operations[message.operation].key}={sent.value} to {3}, the "
+         "newest value in a read quorum of {1}. | "
+         "{?2=1}{node} returns {sent.value} to {3}, the newest value in a read quorum of {1}. | "
+         "{?2}{node} returns the siblings {sent.values} to {3}, because these writes are "
+         "concurrent. | "
+         "{?!2}{node} returns no value to {3}, because a read quorum of {1} has none. | "
+         "{node} returns to {3} the newest versions in a read quorum of {1}.",
+         "", "weakQuorums"}),
     {"writesVersion", "A write is ready: send its version to all N replicas.",
      "Replicas can order versions regardless of their arrival order.", "DeCandia et al. 2007, §4.5",
+     "{?parameters.versions=lastWriterWins}{node} sends "
+     "{after.operations[message.operation].key}={after.operations[message.operation].versions} to "
+     "the replicas, with the timestamp {after.operations[message.operation].versions.0.at}. It "
+     "needs {parameters.w} of {parameters.n} replicas to store it. | "
+     "{node} sends "
+     "{after.operations[message.operation].key}={after.operations[message.operation].versions} to "
+     "the replicas. It needs {parameters.w} of {parameters.n} replicas to store it. | "
+     "{node} sends {message.key}={message.value} to the replicas. It needs {parameters.w} of "
+     "{parameters.n} replicas to store it. | "
      "{node} sends the version of a write to the key's replicas. It needs {parameters.w} of "
      "{parameters.n} replicas to store it."},
-    {"confirmsWrite", "W replicas have stored a write: respond to the client.",
-     "The other replicas may be slow or down.", "DeCandia et al. 2007, §4.5",
-     "{node} acknowledges a write. It is stored on {1} of the nodes, which is a quorum."},
+    decisive(
+        Usual,
+        {"confirmsWrite", "W replicas have stored a write: respond to the client.",
+         "The other replicas may be slow or down.", "DeCandia et al. 2007, §4.5",
+         "{?3}{node} acknowledges "
+         "{before.operations[message.operation].key}={before.operations[message.operation]."
+         "versions} to {2}, because a write quorum of {1} has stored it. | "
+         "{?write.versions.size=1}{node} acknowledges {write.key}={write.versions} to {2}, because "
+         "a write quorum of {1} has stored it. | "
+         "{node} acknowledges the write of {2}, because a write quorum of {1} has stored it."}),
     {"asksStandIn", "A replica seems down: ask the next node on the ring instead.",
      "Requests continue, but a read may now miss a write.", "DeCandia et al. 2007, §4.6",
-     "{node} uses {1} as a fallback for {2}. That replica has not responded.", "sloppy"},
-    {"givesUp", "No quorum before the timeout: drop the request without a response.",
-     "A write may have reached some replicas, so its outcome is unknown.",
-     "DeCandia et al. 2007, §5",
-     "{node} abandons a request after {parameters.giveUpAfter}. Responses received: {1}."},
+     "{node} uses {1} as a fallback for {2}, because {2} has not responded.", "sloppy"},
+    decisive(Unusual,
+             {"givesUp", "No quorum before the timeout: drop the request without a response.",
+              "A write may have reached some replicas, so its outcome is unknown.",
+              "DeCandia et al. 2007, §5",
+              "{node} abandons the request of {3} after {parameters.giveUpAfter}, with {1} of the "
+              "{2} responses it needs."}),
 };
 
 constexpr node::RuleRow replicaRules[] = {
     {"sendsVersions", "Asked for a key: send all its versions.",
      "Only the coordinator can compare them with other replicas' versions.",
-     "DeCandia et al. 2007, §4.5", "{node} sends {from} its versions of {message.key}."},
+     "DeCandia et al. 2007, §4.5",
+     "{?parameters.versions=lastWriterWins}{node} reports {message.key}={sent.versions} to {from}, "
+     "with the timestamp {sent.versions.0.at}. | "
+     "{node} reports {message.key}={sent.versions} to {from}. | "
+     "{?!1}{node} reports to {from} that it has no version of {message.key}. | "
+     "{node} sends {from} its versions of {message.key}."},
     {"keepsNewer", "A newer version arrives: replace the older one.",
      "Replicas with the same versions converge to the same value.", "DeCandia et al. 2007, §4.4",
-     "{node} saves a version. The version is newer than all its stored versions of that key."},
-    {"keepsSiblings", "Two versions are concurrent: keep both as siblings.",
-     "Only a client can merge them without losing a write.", "DeCandia et al. 2007, §4.4",
-     "{node} keeps {1} versions of one key. They were written concurrently.",
-     "versions=vectorClock"},
+     "{?parameters.versions=lastWriterWins}{node} overwrites "
+     "{write.key}={before.versions[write.key]} with {write.versions}, because the timestamp "
+     "{write.versions.0.at} wins over {before.versions[write.key].0.at}. | "
+     "{?write.versions.size=1}{node} replaces {write.key}={before.versions[write.key]} with "
+     "{write.versions}, because the new version descends from what it had. | "
+     "{?write.versions.size=1}{node} stores {write.key}={write.versions}. | "
+     "{node} saves a version that is newer than all its stored versions of that key."},
+    decisive(Usual,
+             {"keepsSiblings", "Two versions are concurrent: keep both as siblings.",
+              "Only a client can merge them without losing a write.", "DeCandia et al. 2007, §4.4",
+              "{?write.versions.size=[1]}{node} keeps {write.versions} as siblings of {write.key}, "
+              "because these writes are concurrent. | "
+              "{node} keeps {1} versions of one key, because they were written concurrently.",
+              "versions=vectorClock"}),
     {"keepsOwn", "A known or older version arrives: change nothing.",
      "A late message must not bring an old value back.", "DeCandia et al. 2007, §4.4",
-     "{node} keeps its versions of a key. The received version is not newer."},
+     "{?1}{node} changes nothing, because it already has {message.key}={message.versions}. | "
+     "{?parameters.versions=lastWriterWins}{node} ignores {message.key}={message.versions}, "
+     "because the timestamp {message.versions.0.at} loses to {before.versions[message.key].0.at} "
+     "of {before.versions[message.key]}. | "
+     "{node} keeps {message.key}={before.versions[message.key]}, because {message.versions} is not "
+     "newer. | "
+     "{node} keeps its versions of a key, because the received version is not newer."},
     {"holdsHint", "A version is meant for another node: store it as a hint.",
      "The write still reaches the required number of nodes.", "DeCandia et al. 2007, §4.6",
-     "{node} stores a hint for {1}. The coordinator had no response from that replica.", "sloppy"},
+     "{node} stores {message.key}={message.versions} as a hint for {1}, which has not responded to "
+     "the coordinator. | "
+     "{node} stores a hint for {1}, which has not responded to the coordinator.",
+     "sloppy"},
 };
 
 constexpr node::RuleRow repairRules[] = {
     {"repairsOnRead", "A read finds a stale replica: send it the newest versions.",
      "Keys that are read are repaired first.", "DeCandia et al. 2007, §5",
-     "{node} repairs the copy on {1}. That replica's response to a read was missing a version.",
+     "{node} repairs {1} with {sent.key}={sent.versions}, because its response to a read was "
+     "stale. | "
+     "{node} repairs the copy on {1}, because its response to a read was stale.",
      "readRepair"},
-    {"handsOff", "Hints are stored: periodically offer them to their replicas.",
-     "Reads look for a key on its own replicas.", "DeCandia et al. 2007, §4.6",
-     "{node} offers hints to their replicas. Keys with hints: {1}.", "sloppy"},
-    {"compares", "Anti-entropy is due: send another replica the hash of a range.",
-     "Keys that nobody reads must be repaired too.", "DeCandia et al. 2007, §4.7",
-     "{node} compares range {2} with {1}. One hash covers all its keys in that range."},
-    {"findsEqual", "The hashes are equal: do not respond.",
-     "Replicas that agree need only one message.", "DeCandia et al. 2007, §4.7",
-     "{node} finds no difference from {from}. Their hashes for this part of range {message.range} "
-     "are equal."},
+    routine({"handsOff", "Hints are stored: periodically offer them to their replicas.",
+             "Reads look for a key on its own replicas.", "DeCandia et al. 2007, §4.6",
+             "{node} offers hints to their replicas. Keys with hints: {1}.", "sloppy"}),
+    routine({"compares", "Anti-entropy is due: send another replica the hash of a range.",
+             "Keys that nobody reads must be repaired too.", "DeCandia et al. 2007, §4.7",
+             "{node} compares range {2} with {1}. One hash covers all its keys in that range."}),
+    routine({"findsEqual", "The hashes are equal: do not respond.",
+             "Replicas that agree need only one message.", "DeCandia et al. 2007, §4.7",
+             "{node} finds no difference from {from}. Their hashes for this part of range "
+             "{message.range} are equal."}),
     {"narrowsDown", "The hashes differ: respond with the hashes of both halves.",
      "Equal parts need not be sent.", "DeCandia et al. 2007, §4.7",
      "{node} narrows down a difference with {from}. Their hashes of a part of range "
@@ -193,6 +356,28 @@ constexpr node::RuleRow repairRules[] = {
      "Each replica may have versions that the other is missing.", "DeCandia et al. 2007, §4.7",
      "{node} sends {from} its keys of a small part of range {message.range}. Their copies differ "
      "there."},
+};
+
+constexpr node::RuleRow bugRules[] = {
+    decisive(Unusual,
+             {"promotesBehind", "The logs are sealed: promote the least up-to-date backup.",
+              "This bug loses writes that another backup has.", "Lightcone's addition",
+              "{node} promotes {1} to primary of view {3}, although no sealed log is further "
+              "behind. The log of {1} ends at write {2}.",
+              "strategy=primaryBackup and mistake=promotesLaggard"}),
+    decisive(
+        Unusual,
+        {"removesUnfenced", "A member is silent: remove it, although it may still serve.",
+         "With this bug, two nodes can serve in the same role.", "Lightcone's addition",
+         "{node} forms view {2} of {write.view.members}, although the silent {1} may still serve.",
+         "strategy!=quorum and mistake=noFencing"}),
+    decisive(Usual,
+             {"answersEarly", "Fewer than R replicas have responded: return their newest versions.",
+              "With this bug, a read can miss an acknowledged write.", "Lightcone's addition",
+              "{node} returns {sent.values} to {3} after {1} of the {parameters.r} responses it "
+              "needs. | "
+              "{node} responds to {3} after {1} of the {parameters.r} responses it needs.",
+              "strategy=quorum and mistake=weakQuorums"}),
 };
 
 constexpr node::RuleRow stragglerRules[] = {
@@ -291,16 +476,6 @@ constexpr node::RuleRow clientRules[] = {
      "{node} refuses the request from {from}. This strategy does not support it."},
 };
 
-constexpr node::RuleRow tailRules[] = {
-    {"tellsCommitted", "The tail is queried: respond with the last committed number.",
-     "The querying node already has the values.", "Terrace and Freedman 2009, §2.3",
-     "{node} tells {from} that the writes up to {1} are committed."},
-    {"readsAsTailSays", "The tail responds: execute up to its number, and serve the read.",
-     "The client sees what the tail would have returned.", "Terrace and Freedman 2009, §2.3",
-     "{node} serves a waiting read. {from} has reported that the writes up to {message.commit} are "
-     "committed."},
-};
-
 constexpr node::RuleRow viewRules[] = {
     {"refusesOldView", "Writes arrive from an old view: refuse them.",
      "A replaced node must not get any acknowledgements.", "Common practice",
@@ -311,8 +486,8 @@ constexpr node::RuleRow viewRules[] = {
      "{node} gives up its lease. {from} knows of the newer view {message.epoch}.", "", "noFencing"},
     {"countsSealed", "A backup has sealed: record where its log ends.",
      "The monitor waits for all backups, or until a timeout.", "Common practice",
-     "{node} records that the log of {from} ends at write {message.last.index}. It has {1} of {2} "
-     "responses.",
+     "{node} has {1} of the {2} sealed logs that it waits for. The log of {from} ends at write "
+     "{message.last.index}.",
      "strategy=primaryBackup"},
     {"repeatsSeal", "A backup has not responded to the seal: ask again.",
      "That backup may have the only copy of a committed write.", "Common practice",
@@ -403,10 +578,6 @@ constexpr node::RuleRow rescueRules[] = {
      "The monitor may have granted a lease just before it crashed.", "Lightcone's addition",
      "{node} starts with view {1}. It removes no node until a full lease period has passed.",
      "strategy!=quorum"},
-    {"admitsHeirs", "The members have lost their data: readmit nodes that still have it.",
-     "Otherwise the view would consist of empty disks.", "Lightcone's addition",
-     "{node} readmits {message.view.members} to the view. {from} has lost its data.",
-     "strategy!=quorum"},
 };
 
 constexpr node::GroupRow ruleGroups[] = {
@@ -416,11 +587,11 @@ constexpr node::GroupRow ruleGroups[] = {
     {"As the coordinator of a request", coordinatorRules, node::Shown::Open, "strategy=quorum"},
     {"As a replica", replicaRules, node::Shown::Open, "strategy=quorum"},
     {"Replica repair", repairRules, node::Shown::Open, "strategy=quorum"},
+    {"The injected bug", bugRules, node::Shown::Open},
     {"Slow and late responses", stragglerRules, node::Shown::Folded, "strategy=quorum"},
     {"Flow control", pacingRules, node::Shown::Folded, "strategy=quorum"},
     {"Heartbeats and leases", leaseRules, node::Shown::Folded, "strategy!=quorum"},
     {"Redirects and refusals", clientRules, node::Shown::Folded},
-    {"Queries to the tail", tailRules, node::Shown::Folded, "strategy=chain and reads=any"},
     {"View changes in detail", viewRules, node::Shown::Folded, "strategy!=quorum"},
     {"Catch-up and snapshots", catchUpRules, node::Shown::Folded, "strategy!=quorum"},
     {"Startup and lost disks", rescueRules, node::Shown::Folded},

@@ -1,10 +1,134 @@
 #include "engine/protocols/replication/pictures.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace lightcone::protocols::replication {
+namespace {
+
+using node::Voice;
+
+std::vector<node::WordsCard> shippingMilestones()
+{
+    return {
+        {"commitsWithAll", "", "commits {committed}", Voice::Consent},
+        {"commitsWithAll", "", "commits write {1}", Voice::Consent},
+        {"commitsWithSome", "", "commits {committed}", Voice::Consent},
+        {"commitsWithSome", "", "commits write {1}", Voice::Consent},
+        {"commitsAlone", "", "commits {committed}", Voice::Consent},
+        {"commitsAlone", "", "commits write {1}", Voice::Consent},
+        {"commitsAtTail", "", "commits {committed}", Voice::Consent},
+        {"commitsAtTail", "", "commits write {1}", Voice::Consent},
+        {"answersRead", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"answersRead", "", "{?sent.outcome=notFound}finds no value"},
+        {"answersRead", "", "serves the read"},
+        {"readsAtBackup", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"readsAtBackup", "", "{?sent.outcome=notFound}finds no value"},
+        {"readsAtBackup", "", "serves the read"},
+        {"readsClean", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"readsClean", "", "{?sent.outcome=notFound}finds no value"},
+        {"readsClean", "", "serves the read"},
+        {"readsAsTailSays", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"readsAsTailSays", "", "{?sent.outcome=notFound}finds no value"},
+        {"readsAsTailSays", "", "serves the read"},
+        {"executesCommitted", "", "executes {committed}"},
+        {"asksTail", "", "asks the tail"},
+        {"stopsServing", "", "stops serving", Voice::Refusal},
+        {"removesMember", "", "view {2}: without {1}"},
+        {"removesUnfenced", "", "view {2}: without {1}"},
+        {"replacesHead", "", "view {3}: head {2}"},
+        {"replacesTail", "", "view {3}: tail {2}"},
+        {"beginsFailover", "", "suspects {1}"},
+        {"seals", "", "seals at write {1}"},
+        {"promotes", "", "promotes {1}"},
+        {"promotesBehind", "", "promotes {1}"},
+        {"takesView", "", "{?2}in view {1}"},
+        {"takesView", "", "not in view {1}"},
+        {"takesRole", "strategy=primaryBackup", "primary, view {1}"},
+        {"takesRole", "", "{?2}tail, view {1}"},
+        {"takesRole", "", "head, view {1}"},
+        {"stepsDown", "", "{?2}no longer the tail"},
+        {"stepsDown", "", "steps down"},
+        {"discardsWrites", "", "discards {discarded}", Voice::Refusal},
+        {"discardsWrites", "", "discards from {1} on", Voice::Refusal},
+        {"admits", "", "admits {1}"},
+        {"admitsHeirs", "", "readmits {message.view.members}"},
+        {"installsSnapshot", "", "installs a snapshot"},
+    };
+}
+
+std::vector<node::WordsCard> quorumMilestones()
+{
+    return {
+        {"asksReplicas", "", "reads {message.key}"},
+        {"looksFirst", "", "reads {message.key} first"},
+        {"answersWithQuorum", "", "returns {sent.values}"},
+        {"answersWithQuorum", "", "{?!2}finds no value"},
+        {"answersWithQuorum", "", "serves the read"},
+        {"answersEarly", "", "returns {sent.values}"},
+        {"answersEarly", "", "{?!2}finds no value"},
+        {"answersEarly", "", "serves the read"},
+        {"writesVersion", "versions=lastWriterWins",
+         "writes {sent.key}={sent.versions} at {sent.versions.0.at}"},
+        {"writesVersion", "", "writes {sent.key}={sent.versions}"},
+        {"writesVersion", "", "writes {write.key}"},
+        {"confirmsWrite", "", "acknowledges", Voice::Consent},
+        {"asksStandIn", "", "asks {1} for {2}"},
+        {"givesUp", "", "no quorum", Voice::Refusal},
+        {"keepsNewer", "", "stores {write.key}={write.versions}"},
+        {"keepsSiblings", "", "{?write.versions.size=[1]}siblings {write.versions}"},
+        {"keepsSiblings", "", "keeps {1} siblings"},
+        {"keepsOwn", "", "{?!1}ignores {message.versions}", Voice::Refusal},
+        {"holdsHint", "", "hint for {1}"},
+        {"repairsOnRead", "", "repairs {1}"},
+        {"dropsHint", "", "deletes its hint"},
+    };
+}
+
+std::vector<node::RoundCard> roundCards()
+{
+    return {
+        {.name = "copies",
+         .request = "Ship",
+         .number = "after+1",
+         .title = "Copy {entry}",
+         .tally = "on {1} of {2} nodes",
+         .entries = "entries",
+         .when = "strategy=primaryBackup",
+         .isCumulative = true,
+         .needs = "{node} knows of {1} of the {2} copies it needs",
+         .won = "{node} commits with {1} of {3} copies"},
+        {.name = "seal",
+         .request = "Seal",
+         .number = "epoch",
+         .title = "Seal for view {1}",
+         .tally = "{1} of {2} logs sealed",
+         .when = "strategy=primaryBackup",
+         .needs = "{node} has {1} of the {2} sealed logs it waits for",
+         .won = "{peers} seal their logs"},
+        {.name = "readQuorum",
+         .request = "Fetch",
+         .number = "operation",
+         .title = "Read {message.key}",
+         .tally = "{1} of {2} replicas",
+         .when = "strategy=quorum",
+         .needs = "{node} has {1} of the {2} responses it needs",
+         .won = "{node} has {1} of {3} responses"},
+        {.name = "writeQuorum",
+         .request = "StoreVersions",
+         .number = "operation",
+         .title = "Write {message.key}={message.versions}",
+         .tally = "on {1} of {2} replicas",
+         .when = "strategy=quorum",
+         .needs = "{node} has {1} of the {2} acknowledgements it needs",
+         .won = "{node} has {1} of {3} acknowledgements"},
+    };
+}
+
+} // namespace
 
 void describeNodes(node::Pictures& pictures)
 {
-    using node::Voice;
     pictures.fields.push_back({"epoch", "parameters.strategy=quorum", ""});
     pictures.facts = {
         {"", "watch.sealing", "changing the view"},
@@ -26,28 +150,12 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.dropAfter", "", "2s"},
                             {"newRun.far.hintAfter", "", "400ms"},
                             {"newRun.far.giveUpAfter", "", "1s"}});
-    pictures.rounds = {
-        {.name = "copies",
-         .request = "Ship",
-         .number = "after+1",
-         .title = "Copy {entry}",
-         .tally = "on {1} of {2} nodes",
-         .entries = "entries",
-         .when = "strategy=primaryBackup",
-         .isCumulative = true},
-        {.name = "readQuorum",
-         .request = "Fetch",
-         .number = "operation",
-         .title = "Read {message.key}",
-         .tally = "{1} of {2} replicas",
-         .when = "strategy=quorum"},
-        {.name = "writeQuorum",
-         .request = "StoreVersions",
-         .number = "operation",
-         .title = "Write {message.key}={message.versions}",
-         .tally = "on {1} of {2} replicas",
-         .when = "strategy=quorum"},
-    };
+    for (const auto* timer : {"timer.heartbeat", "timer.antiEntropy"}) {
+        pictures.fields.push_back({timer, "", "", Voice::Routine});
+    }
+    pictures.rounds = roundCards();
+    pictures.milestones = shippingMilestones();
+    std::ranges::move(quorumMilestones(), std::back_inserter(pictures.milestones));
     pictures.examples = {{"put", "", "put x 1"},
                          {"put", "", "put x 2"},
                          {"get", "", "get x"},

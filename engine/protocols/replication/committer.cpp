@@ -67,7 +67,14 @@ void Committer::advanceCommit(const Moment& moment, Out& out)
 {
     const bool decidesCommits =
         isMember(self()) && (isChain() ? back() == self() : front() == self());
-    if (decidesCommits && holdsLease(moment) && m_confirmed) {
+    const bool mayCommit =
+        // One node of a view decides: the primary, or the tail (van Renesse and Schneider §3).
+        decidesCommits
+        // Without a lease, the monitor may already have given that role to another node.
+        && holdsLease(moment)
+        // Until a new tail has heard its predecessor in this view, the old tail may still serve.
+        && m_confirmed;
+    if (mayCommit) {
         auto safe = safeIndex();
         for (const auto node : awaitedJoiners(moment)) {
             safe = std::min(safe, m_followers.at(node).match);
@@ -78,7 +85,7 @@ void Committer::advanceCommit(const Moment& moment, Out& out)
                             : when == Acknowledge::Sync     ? "commitsWithAll"
                             : when == Acknowledge::SemiSync ? "commitsWithSome"
                                                             : "commitsAlone",
-                        safe);
+                        safe, m_members.size() - 1);
             if (!isChain()) {
                 out.winsRound(rounds::copies(safe));
             }

@@ -147,6 +147,9 @@ void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
         // counts as fresh.
         m_freshAsOf = {};
     }
+    if (parted <= lastIndex()) {
+        out.applies("discardsWrites", parted, view().epoch);
+    }
     out.applies("installsSnapshot");
     m_snapshot = snapshot;
     // Drop the serialised copy of the old snapshot. It may end at the same index as the new

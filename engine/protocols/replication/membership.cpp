@@ -9,6 +9,7 @@
 #include "engine/protocols/replication/wait_marks.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lightcone::protocols::replication {
 namespace {
@@ -37,6 +38,12 @@ std::string_view wordOf(Role role)
     return "is there";
 }
 
+/// Returns true for the roles that need a lease, because they order or commit writes.
+bool isServingRole(Role role)
+{
+    return role == Role::Primary || role == Role::Head || role == Role::Tail;
+}
+
 } // namespace
 
 void Membership::start(const Moment& moment, const Durable& disk, Out& out)
@@ -46,7 +53,7 @@ void Membership::start(const Moment& moment, const Durable& disk, Out& out)
     m_readyAt = lastIndex();
     m_confirmed = !predecessor();
     Shipper(m_node).beginShipping(moment);
-    m_role = currentRole(moment);
+    setRole(currentRole(moment), out);
     Committer(m_node).advanceCommit(moment, out);
     markStart(out);
     WaitMarks(m_node).markWaits(moment, out);
@@ -72,14 +79,27 @@ Role Membership::currentRole(const Moment& moment) const
     return !isChain() ? Role::Primary : first ? Role::Head : Role::Tail;
 }
 
+void Membership::setRole(Role role, Out& out)
+{
+    const auto former = std::exchange(m_role, role);
+    if (role == former) {
+        return;
+    }
+    if (isServingRole(role)) {
+        out.applies("takesRole", m_epoch, role == Role::Tail);
+    } else if (isServingRole(former) && role == Role::Fenced) {
+        out.applies("stopsServing", m_epoch);
+    } else if (isServingRole(former)) {
+        const bool wasTail = former == Role::Tail;
+        out.applies("stepsDown", m_epoch, wasTail, wasTail ? back() : front());
+    }
+}
+
 void Membership::updateRole(const Moment& moment, Out& out)
 {
     const auto role = currentRole(moment);
     if (role != m_role) {
-        m_role = role;
-        if (role == Role::Fenced) {
-            out.applies("stopsServing");
-        }
+        setRole(role, out);
         noteRoleChange(out);
         WaitMarks(m_node).markWaits(moment, out);
         if (role == Role::Fenced && front() == self()) {
@@ -182,7 +202,7 @@ void Membership::installView(const Moment& moment, const View& view, Out& out)
     m_epoch = view.epoch;
     m_members = view.members;
     m_promised = std::max(m_promised, m_epoch);
-    out.applies("takesView", m_epoch);
+    out.applies("takesView", m_epoch, isMember(self()));
     out.write(TakeView{view});
     markViewTaken(out);
     // Admissions that were requested in an older view are obsolete: the new view includes the node,
@@ -191,6 +211,12 @@ void Membership::installView(const Moment& moment, const View& view, Out& out)
     m_agreed = 0;
     m_partsAt = 0;
     m_confirmed = !predecessor();
+    // Each follower must confirm its copies again in the new view.
+    for (const auto& [node, follower] : m_followers) {
+        if (!isChain() && follower.match > 0) {
+            out.discountsReply(rounds::copies(0), node);
+        }
+    }
     Shipper(m_node).beginShipping(moment);
     const bool newFront = front() == self() && oldFront != self();
     const bool newBack = isChain() && back() == self() && oldBack != self();
@@ -200,7 +226,7 @@ void Membership::installView(const Moment& moment, const View& view, Out& out)
     if (front() != self()) {
         Primary(m_node).forgetPendingWrites(out);
     }
-    m_role = currentRole(moment);
+    setRole(currentRole(moment), out);
     noteRoleChange(out);
     Committer(m_node).advanceCommit(moment, out);
     WaitMarks(m_node).markWaits(moment, out);

@@ -22,6 +22,7 @@ public:
 private:
     [[nodiscard]] Role currentRole(const Moment&) const;
     void noteRoleChange(Out&) const;
+    void setRole(Role, Out&);
     void markStart(Out&) const;
     void markViewTaken(Out&) const;
 
@@ -40,6 +41,7 @@ private:
     std::optional<Instant>& m_lateLeaseAt = m_node.m_lateLeaseAt;
     std::uint32_t& m_untoldViews = m_node.m_untoldViews;
     const std::map<NodeId, PendingRead>& m_reads = m_node.m_reads;
+    const PerNode<Follower>& m_followers = m_node.m_followers;
     const Instant& m_feederEcho = m_node.m_feederEcho;
     const Instant& m_freshAsOf = m_node.m_freshAsOf;
     const LostRanges& m_lost = m_node.m_lost;

@@ -159,8 +159,13 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
     // the joining node until the next view.
     auto next = View{nextEpoch(), m_members};
     const auto report = m_watch->reports.find(admit.node);
-    if (report != m_watch->reports.end() && !isBarred(admit.node)
-        && moment.now - report->second.heardAt < parameters().suspectAfter) {
+    const bool admits =
+        // A node that has stopped reporting would stall the writes until it is removed again.
+        report != m_watch->reports.end()
+        && moment.now - report->second.heardAt < parameters().suspectAfter
+        // A node that does not hear the monitor would become a tail without a lease.
+        && !isBarred(admit.node);
+    if (admits) {
         out.applies("admits", admit.node, next.epoch);
         next.members.push_back(admit.node);
         m_readmitted.insert(admit.node);
@@ -200,8 +205,8 @@ bool Monitor::isHandOver(NodeId from, const View& requested) const
 void Monitor::admitSuccessors(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(requested.members));
-    out.applies("admitsHeirs");
     View next{nextEpoch(), m_members};
+    out.applies("admitsHeirs", next.epoch);
     // Rule: admitsHeirs
     next.members.insert(next.members.end(), requested.members.begin(), requested.members.end());
     out.learns(subject::view(next.epoch), "", subject::stall);
@@ -268,22 +273,38 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
         return;
     }
-    if (awaitsNeededBackup(moment, there.size())) {
-        return;
+    const bool shrinksView =
+        // Removing a slow backup that every write needs would unblock no write.
+        !awaitsNeededBackup(moment, there.size())
+        // The remaining members may also have failed, too recently to be detected. A view of only
+        // failed nodes would exclude replicas that have all data.
+        && std::ranges::any_of(there, [&](NodeId node) { return isReporting(moment, node); });
+    if (shrinksView) {
+        removeFailed(moment, std::move(there), out);
     }
-    // Change the view only if at least one remaining member still reports. The remaining members
-    // may also have failed, too recently to be detected. A view of only failed nodes would exclude
-    // replicas that have all data.
-    const auto reports = [&](NodeId node) { return isReporting(moment, node); };
-    if (std::ranges::any_of(there, reports)) {
-        markGone(moment, out);
-        for (const auto node : m_members) {
-            if (hasFailed(moment, node) && !hasBug(Mistake::NoFencing)) {
-                out.applies("removesMember", node);
-            }
+}
+
+/// Removes the members whose leases have expired. A chain has three cases: the head, the tail, and
+/// a node between them (van Renesse and Schneider §3).
+void Monitor::removeFailed(const Moment& moment, std::vector<NodeId> remaining, Out& out)
+{
+    markGone(moment, out);
+    View next{nextEpoch(), std::move(remaining)};
+    for (const auto node : m_members) {
+        if (next.contains(node)) {
+            continue;
         }
-        commitView(moment, View{nextEpoch(), std::move(there)}, out); // Rule: removesMember
+        if (hasBug(Mistake::NoFencing)) {
+            out.applies("removesUnfenced", node, next.epoch);
+        } else if (isChain() && node == front()) {
+            out.applies("replacesHead", node, next.front(), next.epoch);
+        } else if (isChain() && node == back()) {
+            out.applies("replacesTail", node, next.back(), next.epoch);
+        } else {
+            out.applies("removesMember", node, next.epoch);
+        }
     }
+    commitView(moment, std::move(next), out); // Rule: removesMember
 }
 
 /// Asks the backups to stop accepting entries from the old primary. This happens before the new
@@ -297,6 +318,7 @@ void Monitor::beginSealing(const Moment& moment, const NodeSet& candidates, Out&
     m_promised = sealing.epoch;
     out.write(Promise{sealing.epoch});
     out.broadcast(candidates, Seal{sealing.epoch});
+    out.beginsRound(rounds::seal(sealing.epoch), candidates, candidates.size());
     m_watch->sealing = std::move(sealing);
 }
 
@@ -310,6 +332,7 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Sealed& sealed,
     auto& sealing = *m_watch->sealing;
     sealing.answers[from] = sealed.last; // Rule: countsSealed
     out.applies("countsSealed", sealing.answers.size(), sealing.asked.size());
+    out.countsReply(rounds::seal(sealing.epoch), from);
     if (sealing.answers.size() == sealing.asked.size()) {
         finishSealing(moment, out);
     }
@@ -354,6 +377,7 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     const auto sealing = *m_watch->sealing;
     if (sealing.answers.empty()) {
         out.misses(subject::view(nextEpoch()), "seal", sealing.asked, 1, parameters().suspectAfter);
+        out.abandonsRound(rounds::seal(sealing.epoch));
         out.applies("renewsView", nextEpoch());
         commitView(moment, View{nextEpoch(), m_members}, out);
         return;
@@ -362,6 +386,7 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     const auto& answers = sealing.answers;
     // A backup with a shorter log may lack writes that semiSync has acknowledged.
     const auto longest = std::max_element(answers.begin(), answers.end(), shorter);
+    // Rule: promotes, promotesBehind
     const auto chosen = hasBug(Mistake::PromotesLaggard)
         ? std::min_element(answers.begin(), answers.end(), shorter)
         : longest;
@@ -377,9 +402,9 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     const auto had = known == m_watch->reports.end() ? 0 : known->second.last;
     out.note("n{} takes over with writes up to {}; n{} had told of {}", chosen->first.value,
              chosen->second.index, front().value, had);
-    if (!hasBug(Mistake::PromotesLaggard)) {
-        out.applies("promotes", chosen->first, chosen->second.index, next.epoch);
-    }
+    out.winsRound(rounds::seal(sealing.epoch));
+    out.applies(hasBug(Mistake::PromotesLaggard) ? "promotesBehind" : "promotes", chosen->first,
+                chosen->second.index, next.epoch);
     commitView(moment, std::move(next), out);
 }
 

@@ -29,6 +29,7 @@ private:
     [[nodiscard]] bool isHandOver(NodeId from, const View& requested) const;
     void admitSuccessors(const Moment&, NodeId from, const View& requested, Out&);
     void commitView(const Moment&, View next, Out&);
+    void removeFailed(const Moment&, std::vector<NodeId> remaining, Out&);
     void beginSealing(const Moment&, const NodeSet& candidates, Out&);
     void continueSealing(const Moment&, Out&);
     void learnUnacknowledged(const Token& longest, std::size_t answers);

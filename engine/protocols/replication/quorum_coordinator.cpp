@@ -227,10 +227,10 @@ void QuorumCoordinator::onOperationTimeout(const Moment& moment, std::uint64_t n
     }
     if (!operation.answered) {
         const bool reading = operation.phase == Phase::Reading;
-        out.note("gives up: {} of {} answered",
-                 reading ? operation.found.size() : operation.acks.size(),
-                 reading ? readQuorum(parameters()) : parameters().w);
-        out.applies("givesUp", reading ? operation.found.size() : operation.acks.size());
+        const auto responses = reading ? operation.found.size() : operation.acks.size();
+        const auto quorum = reading ? readQuorum(parameters()) : parameters().w;
+        out.note("gives up: {} of {} answered", responses, quorum);
+        out.applies("givesUp", responses, quorum, operation.request.client);
         out.givesUp(operation.request);
         out.abandonsRound(reading ? rounds::read(number) : rounds::write(number));
         out.backsOff(operation.request, "unanswered");
@@ -274,7 +274,12 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
     out.countsReply(rounds::read(number), from);
     recordWriters(versions);
     mergeInto(operation.versions, versions, parameters().versions);
-    if (!operation.answered && operation.found.size() >= readQuorum(parameters())) {
+    const bool completesQuorum =
+        // The client gets one result. Later responses only serve read repair (Dynamo §5).
+        !operation.answered
+        // With R + W > N, any R replicas include one that has each acknowledged write (§4.5).
+        && operation.found.size() >= readQuorum(parameters());
+    if (completesQuorum) { // Rule: answersWithQuorum, answersEarly
         out.winsRound(rounds::read(number));
         if (!operation.isRead) {
             beginWriting(moment, number, operation, out);
@@ -287,9 +292,8 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
         if (reply.values.size() == 1) {
             reply.value = reply.values.front();
         }
-        if (!hasBug(Mistake::WeakQuorums)) {
-            out.applies("answersWithQuorum", operation.found.size(), reply.values.size());
-        }
+        out.applies(hasBug(Mistake::WeakQuorums) ? "answersEarly" : "answersWithQuorum",
+                    operation.found.size(), reply.values.size(), operation.request.client);
         reply.context = contextOf(operation.versions);
         out.reply(operation.request, std::move(reply));
     } else if (!operation.answered && from != self()) {
@@ -453,13 +457,19 @@ void QuorumCoordinator::onWriteAck(std::uint64_t number, NodeId from, Out& out)
     }
     operation.acks.insert(from);
     out.countsReply(rounds::write(number), from);
-    if (!operation.answered && operation.acks.size() >= parameters().w) {
+    const bool completesQuorum =
+        // The client gets one result, and does not wait for the other N - W replicas.
+        !operation.answered
+        // Any W nodes suffice (Dynamo §4.5). In a sloppy quorum, fallback nodes count too (§4.6).
+        && operation.acks.size() >= parameters().w;
+    if (completesQuorum) {
         operation.answered = operation.versions;
         Found reply;
         reply.context = contextOf(operation.versions);
         reply.written = operation.versions.front().dot;
         out.winsRound(rounds::write(number));
-        out.applies("confirmsWrite", operation.acks.size());
+        out.applies("confirmsWrite", operation.acks.size(), operation.request.client,
+                    from != self());
         out.reply(operation.request, std::move(reply));
     } else if (!operation.answered && from != self()) {
         out.applies("countsAnswer", from, operation.acks.size(), parameters().w);
@@ -482,8 +492,8 @@ void QuorumCoordinator::forgetCopies(NodeId peer, Out& out)
     out.applies("forgetsLostCopy", peer);
     out.note("no longer counts the copies on n{}", peer.value);
     for (auto& [number, operation] : m_operations) {
-        if (!operation.answered) {
-            operation.acks.erase(peer);
+        if (!operation.answered && operation.acks.erase(peer) > 0) {
+            out.discountsReply(rounds::write(number), peer);
         }
     }
 }

@@ -5,6 +5,7 @@
 #include "engine/protocols/replication/quorum_coordinator.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lightcone::protocols::replication {
 
@@ -53,8 +54,9 @@ void QuorumReplica::onMessage(const Moment& moment, NodeId from, const Fetch& fe
     if (isProbe(fetch)) {
         Pacer(m_node).beginPacingAll(moment, out);
     }
-    out.applies(isProbe(fetch) ? "answersProbe" : "sendsVersions");
-    out.send(from, Fetched{fetch.operation, m_node.versionsOf(fetch.key)});
+    auto versions = m_node.versionsOf(fetch.key);
+    out.applies(isProbe(fetch) ? "answersProbe" : "sendsVersions", versions.size());
+    out.send(from, Fetched{fetch.operation, std::move(versions)});
 }
 
 bool QuorumReplica::storeVersions(const std::string& key, const Siblings& versions, Out& out)
@@ -65,13 +67,21 @@ bool QuorumReplica::storeVersions(const std::string& key, const Siblings& versio
     }
     auto& mine = m_versions[key];
     const bool conflicted = mine.size() > 1;
-    if (!mergeInto(mine, versions, parameters().versions)) {
-        out.applies("keepsOwn");
+    // A version is news unless a stored version equals or replaces it (Dynamo §4.4).
+    const bool isNews = mergeInto(mine, versions, parameters().versions);
+    if (!isNews) {
+        const auto isStored = [&](const Version& each) {
+            return std::ranges::contains(mine, each.dot, &Version::dot);
+        };
+        out.applies("keepsOwn", out.isMarking() && std::ranges::all_of(versions, isStored));
         return false;
     }
     m_trees.invalidateKey(key);
     m_conflicts += (mine.size() > 1 ? 1 : 0) - (conflicted ? 1 : 0);
-    if (mine.size() > 1) {
+    // Versions that do not descend from each other are concurrent, and only a client can merge
+    // them.
+    const bool hasSiblings = mine.size() > 1;
+    if (hasSiblings) {
         out.applies("keepsSiblings", mine.size());
         out.note("{} has {} versions that had not seen each other", key, mine.size());
     } else {

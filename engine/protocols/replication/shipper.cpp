@@ -176,7 +176,8 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     const auto before = follower.match;
     follower.match = std::max(follower.match, ack.match); // Rule: notesCopy
     follower.next = std::max(follower.next, follower.match + 1);
-    out.applies("notesCopy", follower.match);
+    const bool isAwaited = !isChain() && follower.match > std::max(before, m_commit);
+    out.applies("notesCopy", follower.match, isAwaited);
     if (follower.match > before) {
         watchCongestion(moment, follower, out);
     }
@@ -190,7 +191,9 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
         }
         Committer(m_node).commitUpTo(moment, std::min(ack.commit, lastIndex()), out);
     }
-    if (ack.match > before && !isChain() && isMember(from)) {
+    // A synchronous primary also waits for the nodes that it admits.
+    const bool counts = isMember(from) || (isSynchronous(parameters()) && !waitsForMembers());
+    if (ack.match > before && !isChain() && counts) {
         out.countsReply(rounds::copies(ack.match), from);
     }
     Committer(m_node).advanceCommit(moment, out);
@@ -279,6 +282,9 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
         // The follower asks for the whole log, perhaps because an operator has replaced its disk.
         // Resetting `match` is always safe.
         follower.match = 0;
+        if (!isChain()) {
+            out.discountsReply(rounds::copies(0), from);
+        }
     }
     auto index = std::min(missing.from, lastIndex() + 1);
     while (index > 1 && epochAt(index - 1) > missing.before) {

@@ -59,6 +59,11 @@ constexpr node::Subject copies(Index index)
     return {"copies", index};
 }
 
+constexpr node::Subject seal(Epoch epoch)
+{
+    return {"seal", epoch};
+}
+
 constexpr node::Subject read(std::uint64_t operation)
 {
     return {"readQuorum", operation};

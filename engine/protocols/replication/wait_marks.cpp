@@ -63,15 +63,23 @@ void WaitMarks::markFollowers(const Moment& moment, node::Subject waiter, Index 
 /// asynchronous primary have no such round.
 void WaitMarks::markRound(Index index, Out& out) const
 {
-    const auto& view = members();
-    if (!out.isMarking() || isChain() || parameters().acknowledge == Acknowledge::Async
-        || view.size() < 2) {
+    if (!out.isMarking() || isChain() || parameters().acknowledge == Acknowledge::Async) {
         return;
     }
-    const auto backups = view.size() - 1;
-    out.beginsRound(
-        rounds::copies(index), view,
-        1 + (isSemiSync(parameters()) ? std::min<std::size_t>(parameters().k, backups) : backups));
+    // A replica outside the view counts once it is admitted, if the write needs no particular
+    // nodes.
+    if (waitsForMembers() || needsAnyBackups()) {
+        out.beginsRound(rounds::copies(index), allReplicas(),
+                        isSemiSync(parameters()) ? parameters().k + 1 : minCopiesOf(parameters()));
+        return;
+    }
+    auto voters = members();
+    if (isSynchronous(parameters())) {
+        voters.insert(voters.end(), m_admitting.begin(), m_admitting.end());
+    }
+    if (voters.size() > 1) {
+        out.beginsRound(rounds::copies(index), voters, voters.size());
+    }
 }
 
 /// Marks the waits of the writes after index `after`, on a chain node behind the head.

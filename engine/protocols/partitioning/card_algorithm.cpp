@@ -4,92 +4,163 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
+using enum node::Decision;
+using node::decisive;
+using node::routine;
+
 constexpr node::RuleRow routerRules[] = {
-    {"routes", "A request for a key: send it to the owner, with the shard's version.",
-     "The owner can then tell whether the router's map is out of date.", "Chang et al. 2006, §5.1",
-     "{node} sends a request to {1}. According to its map, the key is in shard {2}, which that "
-     "node owns in version {3}.",
-     "", "noVersionCheck"},
-    {"scatters", "A request for many keys: ask every owner for its part.",
-     "No node has all the keys, so the slowest node determines the latency.", "Common practice",
-     "{node} asks the owners for their parts of a scan. Nodes asked: {1}."},
+    routine({"routes", "A request for a key: send it to the owner, with the shard's version.",
+             "The owner can then tell whether the router's map is out of date.",
+             "Chang et al. 2006, §5.1",
+             "{node} sends the request for {message.key} to {1}, which owns shard {2} according to "
+             "its map. The request names version {3} of that shard. | "
+             "{node} sends a request to {1}, which owns shard {2} according to its map. The "
+             "request names version {3} of that shard.",
+             "", "noVersionCheck"}),
+    routine({"scatters", "A request for many keys: ask every owner for its part.",
+             "No node has all the keys, so the slowest node determines the latency.",
+             "Common practice",
+             "{node} asks the owners for their parts of a scan. Nodes asked: {1}."}),
     {"answersClient", "The result is complete: respond to the client.",
      "Clients need not know where keys are.", "Common practice",
-     "{node} responds to its client. The response from {from} has completed the result."},
+     "{node} responds to {1}, because the response from {from} completes the result."},
     {"followsHint", "Refused with a newer location: update the map, and retry there.",
      "Routers need not be notified of every change.", "Common practice",
-     "{node} updates its map. {from} knows a newer location of these keys."},
+     "{?message.places.size=1}{node} learns from {from} that {message.places.0.owner} owns shard "
+     "{message.places.0.shard} in version {message.places.0.epoch}. It updates its map. | "
+     "{node} updates its map, because {from} knows a newer location of these keys."},
     {"triesAgain", "The request times out: fetch the map, and retry.",
      "A message may be lost, or the keys may have a new owner.", "Chang et al. 2006, §5.1",
-     "{node} retries a request, and asks for the map. Attempt {1} has timed out."},
+     "{node} asks for the map and retries a request, because attempt {1} has timed out."},
 };
 
 constexpr node::RuleRow storeRules[] = {
     {"reads", "A read of an owned shard, with the right version: serve it.",
      "Each key has one owner, which has seen all its writes.", "Chang et al. 2006, §5.3",
-     "{node} serves a read from shard {1}. It owns that shard in version {2}, as the sender "
-     "expects."},
-    {"writes", "A write to an owned shard: save it, and then respond.", "No other node has a copy.",
-     "Chang et al. 2006, §5.3",
-     "{node} executes a write in shard {1}. It responds once the write is on disk."},
+     "{?sent.result.outcome=found}{node} reads {message.operation.key}={sent.result.value} from "
+     "shard {1}, which it owns in version {2}. | "
+     "{?sent.result.outcome=notFound}{node} finds no value of {message.operation.key} in shard "
+     "{1}, which it owns in version {2}. | "
+     "{node} serves a read from shard {1}, which it owns in version {2}."},
+    decisive(
+        Usual,
+        {"writes", "A write to an owned shard: save it, and then respond.",
+         "No other node has a copy.", "Chang et al. 2006, §5.3",
+         "{?message.operation=Put}{node} writes {message.operation.key}={message.operation.value} "
+         "to shard {1}, which it owns. It responds once the write is on disk. | "
+         "{?message.operation=Delete}{node} deletes {message.operation.key} from shard {1}, which "
+         "it owns. It responds once the write is on disk. | "
+         "{node} executes a write in shard {1}, which it owns. It responds once the write is on "
+         "disk."}),
     {"turnsAway", "The keys have moved: refuse, and name the new owner.",
      "The old copy is missing newer writes.", "Common practice",
-     "{node} refuses a request. It has handed these keys over to {1}.", "", "noVersionCheck"},
+     "{node} refuses a request, because it has handed these keys over to {1}.", "",
+     "noVersionCheck"},
     {"refusesWithoutLease", "The lease has expired: stop serving.",
      "The map service may have reassigned this node's shards.", "Chang et al. 2006, §5.2",
-     "{node} refuses a request. It has no lease: the map service has acknowledged none of its "
-     "recent reports.",
+     "{node} refuses a request, because it has no lease. The map service has acknowledged none of "
+     "its recent reports.",
      "lease"},
 };
 
 constexpr node::RuleRow mapRules[] = {
-    {"fillsNode", "A node joins: move only the shards that it gets.",
-     "All other keys stay where they are.", "Karger et al. 1997, §4.1",
-     "{node} adds {1}. It plans to move {2} of {3} shards.", "strategy!=modulo"},
-    {"emptiesNode", "A node leaves: find new owners only for its shards.",
-     "All other keys stay where they are.", "Karger et al. 1997, §4.1",
-     "{node} removes {1}. It plans new owners for {2} of {3} shards.", "strategy!=modulo"},
-    {"reshuffles", "A node joins or leaves: recompute the placement of all shards.",
-     "With a different modulus, most hashes map to a different node.", "Karger et al. 1997",
-     "{node} recomputes the placement of all shards as {1} joins or leaves. Shards to move: {2} of "
-     "{3}.",
-     "strategy=modulo", "moduloSoldAsCheap"},
+    decisive(Unusual,
+             {"fillsNode", "A node joins: move only the shards that it gets.",
+              "All other keys stay where they are.", "Karger et al. 1997, §4.1",
+              "{node} adds {1}, and plans to move {2} of {3} shards. All other keys stay where "
+              "they are.",
+              "strategy!=modulo"}),
+    decisive(Unusual,
+             {"emptiesNode", "A node leaves: find new owners only for its shards.",
+              "All other keys stay where they are.", "Karger et al. 1997, §4.1",
+              "{node} removes {1}, and plans new owners for {2} of {3} shards. All other keys stay "
+              "where they are.",
+              "strategy!=modulo"}),
+    decisive(Unusual,
+             {"reshuffles", "A node joins or leaves: recompute the placement of all shards.",
+              "With a different modulus, most hashes map to a different node.",
+              "Karger et al. 1997",
+              "{node} plans to move {2} of {3} shards, because the modulus changes as {1} joins or "
+              "leaves.",
+              "strategy=modulo", "moduloSoldAsCheap"}),
     {"ordersMove", "A move is planned, and few are in progress: number it, and start it.",
      "The number distinguishes this move from all earlier ones.", "Lightcone's addition",
      "{node} orders {2} to move shard {1} to {3}. The move was planned, and the limit on "
      "concurrent moves now allows it."},
-    {"publishesOwner", "The new owner has the shard: update the map.",
-     "The map never sends routers to a node before the data is there.", "Corbett et al. 2012, §2.2",
-     "{node} records {2} as the owner of shard {1}. {from} has reported the takeover, and the map "
-     "now has version {3}."},
+    decisive(Usual,
+             {"publishesOwner", "The new owner has the shard: update the map.",
+              "The map never sends routers to a node before the data is there.",
+              "Corbett et al. 2012, §2.2",
+              "{node} records {2} as the owner of shard {1}, because {from} has reported the "
+              "takeover. The map now has version {3}."}),
 };
 
 constexpr node::RuleRow moveRules[] = {
     {"beginsCopy", "Ordered to move a shard: copy it in chunks, and keep serving.",
      "Clients do not wait for the copy.", "Corbett et al. 2012, §2.2",
-     "{node} begins to copy shard {message.shard} to {message.to}. It serves the shard meanwhile. "
-     "Keys to copy: {1}."},
+     "{node} begins to copy shard {message.shard} to {message.to}, and keeps serving it. Keys to "
+     "copy: {1}."},
     {"keepsPiece", "A chunk arrives: save it, acknowledge, and do not serve it yet.",
      "The old owner still accepts writes.", "Common practice",
-     "{node} acknowledges a chunk of shard {message.shard} to {from}. It does not own the shard "
-     "yet."},
-    {"sendsNextPiece", "A chunk is acknowledged: send the next, then the keys written since.",
-     "The copy must catch up with the writes.", "Common practice",
-     "{node} sends the next chunk of shard {message.shard}. {from} has saved the previous chunk."},
-    {"freezes", "Few keys remain: stop serving the shard, and send the rest.",
-     "Two nodes must never serve one shard at the same time.", "Corbett et al. 2012, §2.2",
-     "{node} stops serving shard {1}. It sends the remaining keys, which make {2} the owner.", "",
-     "oldOwnerServes"},
+     "{node} saves a chunk of shard {message.shard} from {from}, but does not own the shard yet."},
+    routine({"sendsNextPiece",
+             "A chunk is acknowledged: send the next, then the keys written since.",
+             "The copy must catch up with the writes.", "Common practice",
+             "{node} sends the next chunk of shard {message.shard}. {from} has saved the previous "
+             "chunk."}),
+    decisive(Usual,
+             {"freezes", "Few keys remain: stop serving the shard, and send the rest.",
+              "Two nodes must never serve one shard at the same time.", "Corbett et al. 2012, §2.2",
+              "{node} stops serving shard {1}, so that it can hand the shard over to {2}. The last "
+              "chunk makes {2} the owner.",
+              "", "oldOwnerServes"}),
     {"forwards", "A request for a shard in handover: forward it.",
      "The new owner may have accepted writes already.", "Lightcone's addition",
-     "{node} forwards a request to {2}. It is handing shard {1} over to that node.", "",
+     "{node} forwards a request to {2}, because it is handing shard {1} over to that node.", "",
      "oldOwnerServes"},
-    {"adopts", "The last chunk arrives: take ownership, and announce it.",
-     "Only now does the new owner have every write.", "Common practice",
-     "{node} owns shard {message.shard} from now on. The last chunk has come from {from}."},
+    decisive(
+        Unusual,
+        {"adopts", "The last chunk arrives: take ownership, and announce it.",
+         "Only now does the new owner have every write.", "Common practice",
+         "{node} now owns shard {message.shard}, because the last chunk has arrived from {from}."}),
     {"retires", "The new owner has the shard: end the move, and remember the owner.",
      "Routers with an old map will still send requests here.", "Lightcone's addition",
-     "{node} has released shard {1}. It has learned that {2} owns it now."},
+     "{node} releases shard {1}, because it has learned that {2} owns it now."},
+    decisive(Unusual,
+             {"cancelsMove", "A move is cancelled before the handover: keep the shard.",
+              "Only the owner knows that the target cannot be serving yet.", "Lightcone's addition",
+              "{node} keeps shard {message.shard}, because {from} has cancelled the move before "
+              "the handover."}),
+};
+
+constexpr node::RuleRow lossRules[] = {
+    decisive(
+        Unusual,
+        {"grantsLost", "A node is declared lost, and its lease has expired: reassign its shards.",
+         "Only now is it certain that the node has stopped serving.", "Chang et al. 2006, §5.2",
+         "{node} reassigns shard {1} to {3}, because {2} is declared lost and its lease has "
+         "expired."}),
+    decisive(Loss,
+             {"takesOver", "Assigned a lost node's shard: serve it with the local data.",
+              "The keys can be used again, although their values may be gone.",
+              "Lightcone's addition",
+              "{?1}{node} takes over shard {message.shard} after the loss of a node, with only the "
+              "keys on its own disk. Keys: {1}. | "
+              "{node} takes over shard {message.shard} after the loss of a node, without any of "
+              "its keys."}),
+};
+
+constexpr node::RuleRow splitRules[] = {
+    decisive(Unusual,
+             {"splits", "Ordered to split: cut between two rows, and increment the version.",
+              "No data moves, and routers with the old map are refused.", "Chang et al. 2006, §5.2",
+              "{node} splits shard {message.shard} at {write.at}, and the right part becomes shard "
+              "{message.into}."}),
+    decisive(
+        Unusual,
+        {"merges", "Ordered to merge two adjacent shards that it owns: merge them.",
+         "Fewer shards keep the map small.", "Chang et al. 2006, §5.2",
+         "{node} merges shard {message.right} into shard {message.left}, because it owns both."}),
 };
 
 constexpr node::RuleRow routingRules[] = {
@@ -132,7 +203,8 @@ constexpr node::RuleRow routingRules[] = {
      "{node} abandons request {2}#{3}. Its {1} attempts have brought no result."},
     {"refusesOtherVersion", "The shard's version differs from the sender's: refuse.",
      "One of the two nodes has not learned of a change yet.", "Common practice",
-     "{node} refuses a request. It does not own these keys in the version that the sender names.",
+     "{node} refuses a request, because it does not own these keys in the version that the sender "
+     "names.",
      "", "noVersionCheck"},
     {"repeatsResult", "An executed request arrives again: only resend the response.",
      "A retry must not take effect a second time.", "Ongaro 2014, §6.3",
@@ -175,17 +247,13 @@ constexpr node::RuleRow changeRules[] = {
      "{node} tells {from} that change {message.number} has already ended on this node."},
     {"holdsRequest", "A request overtakes the shard's last chunk: hold it.",
      "The copy may still be missing writes.", "Lightcone's addition",
-     "{node} holds a request for shard {1}. The last chunk has not come from {2} yet."},
+     "{node} holds a request for shard {1}, because the last chunk has not come from {2} yet."},
     {"endsMove", "The old owner has released the shard: close the change.",
      "The next move can then start.", "Lightcone's addition",
      "{node} closes the move of shard {message.shard}. {from} has released the shard."},
     {"discardsCopy", "A shard moved away a while ago: delete the old copy.",
      "The old copy only takes up space.", "Common practice",
      "{node} deletes its old copy of shard {1}. It has kept it for {parameters.retention}."},
-    {"cancelsMove", "A move is cancelled before the handover: keep the shard.",
-     "Only the owner knows that the target cannot be serving yet.", "Lightcone's addition",
-     "{node} keeps shard {message.shard}. {from} has cancelled the move, and the handover has not "
-     "begun."},
     {"endsCancelled", "The owner has kept the shard: close the change, and notify the target.",
      "The shard is then free for another plan.", "Lightcone's addition",
      "{node} closes the cancelled move of shard {1} to {2}. {from} has kept the shard."},
@@ -213,12 +281,6 @@ constexpr node::RuleRow shapeRules[] = {
      "The merge is then one write on one disk.", "Lightcone's addition",
      "{node} plans to merge shard {message.shard} with the next one. {from} has requested the "
      "merge."},
-    {"splits", "Ordered to split: cut between two rows, and increment the version.",
-     "No data moves, and routers with the old map are refused.", "Chang et al. 2006, §5.2",
-     "{node} splits shard {message.shard}. Its right part becomes shard {message.into}."},
-    {"merges", "Ordered to merge two adjacent shards that it owns: merge them.",
-     "Fewer shards keep the map small.", "Chang et al. 2006, §5.2",
-     "{node} merges shard {message.right} into shard {message.left}. It owns both."},
     {"keepsShape", "There is no split point, or no such neighbour: refuse permanently.",
      "A delayed duplicate of the order must get the same response.", "Lightcone's addition",
      "{node} leaves shard {1} unchanged. It finds no row to split at, or no neighbour to merge "
@@ -262,18 +324,9 @@ constexpr node::RuleRow rescueRules[] = {
     {"avoidsSilent", "A shard must move, and its target is unresponsive: choose another.",
      "One dead node must not prevent another from being drained.", "Lightcone's addition",
      "{node} plans to move shard {1} to {3} instead. {2} has stopped reporting.", "silentAfter"},
-    {"grantsLost", "A node is declared lost, and its lease has expired: reassign its shards.",
-     "Only now is it certain that the node has stopped serving.", "Chang et al. 2006, §5.2",
-     "{node} reassigns shard {1} to {3}. {2} is declared lost, and its lease has expired.",
-     "lease"},
     {"closesLost", "A change waits for a lost node: close it.", "That node will never respond.",
      "Lightcone's addition",
      "{node} closes the change of shard {1}. It waited for {2}, which is declared lost.", "lease"},
-    {"takesOver", "Assigned a lost node's shard: serve it with the local data.",
-     "The keys can be used again, although their values may be gone.", "Lightcone's addition",
-     "{node} takes over shard {message.shard} after the loss of a node. Keys available locally: "
-     "{1}.",
-     "lease"},
 };
 
 constexpr node::GroupRow ruleGroups[] = {
@@ -281,9 +334,11 @@ constexpr node::GroupRow ruleGroups[] = {
     {"As a storage node", storeRules, node::Shown::Open},
     {"As the map service", mapRules, node::Shown::Open},
     {"When a shard moves", moveRules, node::Shown::Open},
+    {"When a node is lost", lossRules, node::Shown::Open, "lease"},
+    {"Splits and merges", splitRules, node::Shown::Open, "strategy=range"},
     {"Maps and requests", routingRules, node::Shown::Folded},
     {"Moves in detail", changeRules, node::Shown::Folded},
-    {"Splits and merges", shapeRules, node::Shown::Folded, "strategy=range"},
+    {"Splits and merges in detail", shapeRules, node::Shown::Folded, "strategy=range"},
     {"Reports and load", reportRules, node::Shown::Folded},
     {"Startup and lost nodes", rescueRules, node::Shown::Folded},
 };

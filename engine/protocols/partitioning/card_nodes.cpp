@@ -1,6 +1,45 @@
 #include "engine/protocols/partitioning/pictures.h"
 
 namespace lightcone::protocols::partitioning {
+namespace {
+
+using node::Voice;
+
+std::vector<node::WordsCard> milestoneRows()
+{
+    return {
+        {"followsHint", "", "updates its map"},
+        {"triesAgain", "", "retries"},
+        {"reads", "",
+         "{?sent.result.outcome=found}reads {message.operation.key}={sent.result.value}"},
+        {"writes", "",
+         "{?message.operation=Put}writes {message.operation.key}={message.operation.value}",
+         Voice::Consent},
+        {"writes", "", "{?message.operation=Delete}deletes {message.operation.key}",
+         Voice::Consent},
+        {"writes", "", "writes to shard {1}", Voice::Consent},
+        {"turnsAway", "", "moved to {1}", Voice::Refusal},
+        {"fillsNode", "", "adds {1}"},
+        {"emptiesNode", "", "removes {1}"},
+        {"reshuffles", "", "moves {2} of {3} shards"},
+        {"ordersMove", "", "moves shard {1} to {3}"},
+        {"publishesOwner", "", "shard {1} is on {2}", Voice::Consent},
+        {"beginsCopy", "", "copies shard {message.shard}"},
+        {"keepsPiece", "", "saves a chunk"},
+        {"freezes", "", "freezes shard {1}"},
+        {"forwards", "", "forwards to {2}"},
+        {"adopts", "", "owns shard {message.shard}", Voice::Consent},
+        {"retires", "", "releases shard {1}"},
+        {"cancelsMove", "", "keeps shard {message.shard}"},
+        {"grantsLost", "", "gives shard {1} to {3}", Voice::Refusal},
+        {"takesOver", "", "takes over shard {message.shard}", Voice::Refusal},
+        {"splits", "", "splits shard {message.shard}"},
+        {"merges", "", "merges {message.left} and {message.right}"},
+        {"takesMap", "", "has map {message.version}"},
+    };
+}
+
+} // namespace
 
 void describeNodes(node::Pictures& pictures)
 {
@@ -19,6 +58,10 @@ void describeNodes(node::Pictures& pictures)
     };
     pictures.fields.insert(pictures.fields.end(),
                            {{"newRun.tokens", "", "6"}, {"newRun.far.retry", "", "400ms"}});
+    for (const auto* timer : {"timer.report", "timer.discard"}) {
+        pictures.fields.push_back({timer, "", "", Voice::Routine});
+    }
+    pictures.milestones = milestoneRows();
     pictures.examples = {
         {"put", "strategy!=column", "put x 1"},
         {"get", "strategy!=column", "get x"},

@@ -232,7 +232,10 @@ void MapService::resendOrders(const Moment& moment, Out& out)
 void MapService::commitHandOver(Epoch number, std::uint64_t keys, Out& out)
 {
     const auto found = m_directory.changes.find(number);
-    if (found == m_directory.changes.end() || found->second.step != ChangeStep::Working) {
+    // Both the old and the new owner report a handover, and only the first report changes the map.
+    const bool isNews =
+        found != m_directory.changes.end() && found->second.step == ChangeStep::Working;
+    if (!isNews) {
         out.ignoresBecause("it knows of the new owner already");
         return;
     }
@@ -304,10 +307,13 @@ void MapService::reassignLostShards(const Moment& moment, Out& out)
     const auto stores = m_directory.stores;
     for (const auto& [node, store] : stores) {
         const auto lease = m_leases.find(node);
-        // A node that was declared lost may only be unreachable, and then serves until its lease
-        // ends. Reassigning its shards earlier would give them two owners.
-        const bool over = lease == m_leases.end() || lease->second <= moment.now;
-        if (store.membership == Membership::Lost && over) {
+        const bool reassigns =
+            // A shard has no second copy, so only an operator may give its data up.
+            store.membership == Membership::Lost
+            // The node may only be unreachable, and then serves until its lease ends. Reassigning
+            // its shards earlier would give them two owners (Chang et al. §5.2).
+            && (lease == m_leases.end() || lease->second <= moment.now);
+        if (reassigns) {
             reassignLostShards(node, out);
         }
     }

@@ -112,9 +112,12 @@ void Migration::nextPiece(ShardId id, Out& out)
             going.phase = Phase::CatchingUp;
         }
     }
-    const bool closes =
-        going.dirty.size() <= parameters().chunk || going.rounds >= maxCatchUpRounds;
-    if (going.phase == Phase::CatchingUp && closes) {
+    const bool handsOver =
+        // The bulk of the data moves while the shard is still served (Corbett et al. §2.2).
+        going.phase == Phase::CatchingUp
+        // Clients then wait only for the few keys that remain, unless writes outpace the copy.
+        && (going.dirty.size() <= parameters().chunk || going.rounds >= maxCatchUpRounds);
+    if (handsOver) { // Rule: freezes
         going.cells = takeCells(going.dirty, entries, going.dirty.size());
         if (!hasBug(Mistake::OldOwnerServes)
             && m_holdings.shards.at(id).standing == Standing::Owned) {
@@ -233,7 +236,12 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
         out.ignoresBecause("an earlier piece is missing");
         return;
     }
-    if (piece.piece == next && piece.last) {
+    const bool completesShard =
+        // This node has saved all earlier pieces of the attempt, so no key is missing.
+        piece.piece == next
+        // The old owner sends the last piece only after it has stopped serving the shard.
+        && piece.last;
+    if (completesShard) {
         adoptShard(moment, from, piece, out);
         return;
     }
@@ -374,9 +382,12 @@ void Migration::cancelMove(const Released& order, Out& out)
         out.ignoresBecause("the order is outdated");
         return;
     }
-    // The last piece may be in flight. Cancelling now could give the shard two owners.
-    if (found->second.standing != Standing::Owned
-        || (isGoing && going->second.phase == Phase::HandingOver)) {
+    const bool canCancel =
+        // A frozen or retired shard may already be served by its new owner.
+        found->second.standing == Standing::Owned
+        // Once the last piece is in flight, cancelling could give the shard two owners.
+        && !(isGoing && going->second.phase == Phase::HandingOver);
+    if (!canCancel) { // Rule: cancelsMove
         out.refusesBecause("the new owner may serve the shard already");
         return;
     }

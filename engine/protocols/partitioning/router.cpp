@@ -283,7 +283,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Done& done, Out&
     found->second.nodes = {from};
     recordFanOut(moment, from, found->second);
     out.disarm(Timer::Again, found->second.number);
-    out.applies("answersClient");
+    out.applies("answersClient", done.request.client);
     out.reply(done.request, done.result);
     remove(found);
 }
@@ -340,7 +340,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, 
                    fmt::format("the result exceeds {} MiB: expected fewer rows or columns",
                                maxScanBytes >> 20));
     } else {
-        out.applies("answersClient");
+        out.applies("answersClient", part.request.client);
         out.reply(part.request, std::move(whole));
     }
     remove(found);

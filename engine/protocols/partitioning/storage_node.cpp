@@ -83,9 +83,12 @@ bool StorageNode::serves(const Moment& moment, ShardId id, Epoch epoch,
     if (hasBug(Mistake::NoVersionCheck)) {
         return shard.hasData() && shard.view().contains(point);
     }
-    // The router's map may be outdated. Without these checks, a former owner would serve stale
-    // reads, and accept writes that the new owner never gets.
-    return shard.standing == Standing::Owned && shard.epoch == epoch && shard.view().contains(point)
+    // A former owner would serve stale reads, and accept writes that the new owner never gets.
+    return shard.standing == Standing::Owned
+        // The router's map may predate a move, a split or a merge (Chang et al. §5.1).
+        && shard.epoch == epoch
+        && shard.view().contains(point)
+        // Without a lease, the map service may have reassigned the shard (§5.2).
         && mayServe(moment);
 }
 
@@ -450,7 +453,11 @@ void StorageNode::onMessage(const Moment&, NodeId from, const MergeShards& order
         out.ignoresBecause("the order is outdated");
         return;
     }
-    const bool done = b.standing == Standing::Owned && a.end == b.begin;
+    const bool done =
+        // A merge is one write on one disk, so this node must own both shards.
+        b.standing == Standing::Owned
+        // A shard is one range of keys, so the two must be adjacent.
+        && a.end == b.begin;
     m_asked.erase(order.right);
     out.learns(subjects::change(order.number), "");
     commit(JoinShards{order.left, order.right, order.number, done, self()}, out);

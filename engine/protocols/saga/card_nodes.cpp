@@ -2,10 +2,46 @@
 #include "engine/protocols/saga/pictures.h"
 
 namespace lightcone::protocols::saga {
+namespace {
+
+using node::Voice;
+
+std::vector<node::WordsCard> milestoneRows()
+{
+    return {
+        {"asksStep", "", "requests {step[2]}"},
+        {"passesPivot", "", "past the pivot"},
+        {"executes", "", "{step[2]} done", Voice::Consent},
+        {"declines", "", "{step[2]} declined", Voice::Refusal},
+        {"compensates", "", "{step[2]} compensated"},
+        {"leavesTombstone", "", "{step[2]} cancelled"},
+        {"turnsBack", "", "saga {message.saga} fails", Voice::Refusal},
+        {"givesUpStep", "", "gives up {step[2]}", Voice::Refusal},
+        {"givesUpOwnStep", "", "gives up {step[2]}", Voice::Refusal},
+        {"withdrawsPivot", "", "withdraws the pivot"},
+        {"turnsAtPivot", "", "saga {1} fails", Voice::Refusal},
+        {"asksUndo", "", "undo {step[2]}"},
+        {"losesUpdate", "", "lost update", Voice::Refusal},
+        {"addsDifference", "", "adds {2}"},
+        {"respectsLock", "", "locked by saga {3}", Voice::Refusal},
+        {"parks", "", "parks saga {1}", Voice::Refusal},
+        {"cancels", "", "cancels saga {1}", Voice::Refusal},
+        {"unparks", "", "resumes saga {1}"},
+        {"skipsCompensation", "", "{step[2]} compensated"},
+        {"completes", "", "saga {1} completed", Voice::Consent},
+        {"endsUndone", "", "saga {1} compensated", Voice::Refusal},
+        {"executesAgain", "", "{step[2]} done again", Voice::Refusal},
+        {"executesUnsynced", "", "{step[2]} done", Voice::Consent},
+        {"compensatesNeedlessly", "", "{step[2]} compensated", Voice::Refusal},
+        {"turnsWithDeclined", "", "saga {1} fails", Voice::Refusal},
+        {"turnsAfterPivot", "", "gives up {step[2]}", Voice::Refusal},
+    };
+}
+
+} // namespace
 
 void describeNodes(node::Pictures& pictures)
 {
-    using node::Voice;
     pictures.roles = {{"idle", "member=service", "service"}, {"holding", "", "service"}};
     pictures.fields.insert(pictures.fields.end(),
                            {{"saga", "role=idle", ""},
@@ -26,16 +62,16 @@ void describeNodes(node::Pictures& pictures)
     // service notifies the next service, in the order of their tiers.
     pictures.lines = {{"member=orchestrator", "member=service", "mode=orchestrated"}};
     pictures.fields.insert(pictures.fields.end(), {{"newRun.far.timeout", "", "500ms"}});
-    pictures.milestones = {
-        {"executes", "", "{message.step} done", Voice::Consent},
-        {"declines", "", "{message.step} declined", Voice::Refusal},
-        {"compensates", "", "{message.step} compensated"},
-        {"executes", "", "step {2} done", Voice::Consent},
-        {"declines", "", "step {2} declined", Voice::Refusal},
-        {"compensates", "", "step {2} compensated"},
-        {"completes", "", "saga {1} completed", Voice::Consent},
-        {"endsUndone", "", "saga {1} compensated", Voice::Refusal},
-    };
+    pictures.fields.push_back({"timer.confirm", "", "", Voice::Routine});
+    pictures.milestones = milestoneRows();
+    pictures.rounds = {{.name = "confirm",
+                        .request = "Confirm",
+                        .number = "saga",
+                        .title = "Finalise saga {1}",
+                        .tally = "{1} of {2} acknowledged",
+                        .when = "mode=orchestrated",
+                        .needs = "{node} has {1} of the {2} acknowledgements it needs",
+                        .won = "{peers} acknowledge"}};
     // The default script declines the example with price=9000. The `start` without arguments works
     // with any script.
     pictures.examples = {{"start", "", "start trip {price=120}"},

@@ -63,7 +63,7 @@ void Saga::startAttempt(const Moment& moment, const Attempt& requested, Out& out
 {
     m_focus = requested.saga;
     if (auto* known = findAttempt(requested.saga, requested.step)) {
-        out.applies("holdsAcknowledgement", requested.saga, requested.step + 1);
+        out.applies("holdsAcknowledgement", requested.saga, callOf(requested).stepPlan().number);
         known->from = requested.from;
         known->post = requested.post;
         return;
@@ -88,14 +88,23 @@ void Saga::tryExecute(const Moment& moment, Attempt attempt, Out& out)
         out.note("saga {}: {} is not done: {}", call.saga, step.name, outcome.reason);
         const bool retriable =
             step.kind == StepKind::Retriable && !hasBug(Mistake::CompensatesAfterPivot);
-        if (retriable || attempt.tries <= m_plan->policyOf(step).retries) { // Rule: givesUpOwnStep
-            out.applies(retriable ? "insists" : "pausesStep", call.saga, call.step + 1,
+        const bool retries =
+            // After the pivot, the saga can only go forward (§4.3.2).
+            retriable
+            // Before the pivot, attempts are limited, so that the earlier steps do not stay open.
+            || attempt.tries <= m_plan->policyOf(step).retries;
+        if (retries) { // Rule: givesUpOwnStep
+            out.applies(retriable ? "insists" : "pausesStep", call.saga, step.number,
                         attempt.tries);
             retryLater(moment, attempt, attempt.tries, out);
             return;
         }
-        if (step.kind != StepKind::Retriable && !hasBug(Mistake::CompensatesUnrun)) {
-            out.applies("givesUpOwnStep", call.saga, call.step + 1, attempt.tries);
+        if (step.kind == StepKind::Retriable) {
+            out.applies("turnsAfterPivot", call.saga, step.number);
+        } else if (hasBug(Mistake::CompensatesUnrun)) {
+            out.applies("turnsWithDeclined", call.saga, step.number);
+        } else {
+            out.applies("givesUpOwnStep", call.saga, step.number, attempt.tries);
         }
         outcome.commit = commitOf(call, Effect::None, EntryState::Refused);
         outcome.commit->entry.reason = outcome.reason;
@@ -142,10 +151,12 @@ void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out
     if (outcome.kind == Kind::Failed) {
         ++attempt.failures;
         out.note("saga {}: {} is not undone: {}", call.saga, step.name, outcome.reason);
-        if (attempt.failures > m_plan->policyOf(step).retries) {
+        // A compensation that keeps failing needs manual intervention (Garcia-Molina and Salem §6).
+        const bool needsOperator = attempt.failures > m_plan->policyOf(step).retries;
+        if (needsOperator) {
             parkHere(attempt, call, outcome.reason, out);
         } else {
-            out.applies("pausesUndo", call.saga, call.step + 1, attempt.failures);
+            out.applies("pausesUndo", call.saga, step.number, attempt.failures);
             retryLater(moment, attempt, attempt.failures, out);
         }
         return;
@@ -227,7 +238,7 @@ void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::str
              "a person",
              call.stepPlan().name, call.saga, attempt.failures, reason);
     out.sleeps(subjectOf(call.saga), "parked");
-    out.applies("parks", call.saga, call.step + 1);
+    out.applies("parks", call.saga, call.stepPlan().number);
     commit(outcome, out);
     std::erase_if(m_attempts, [&](const Attempt& each) {
         return each.saga == attempt.saga && each.step == attempt.step;
@@ -240,7 +251,12 @@ void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::str
 void Saga::publishDone(const StepCall& call, const Values& values, Commit& commit, Out& out)
 {
     const auto& steps = call.plan->steps;
-    if (call.step + 1 == call.plan->pointOfNoReturn) {
+    // The pivot has no compensation, so from here on the saga can only complete (§4.3.2).
+    const bool passesPivot = call.step + 1 == call.plan->pointOfNoReturn;
+    if (passesPivot) { // Rule: passesPivot
+        if (call.step + 1 < steps.size()) {
+            out.applies("passesPivot", call.saga, call.stepPlan().number);
+        }
         NodeSet holders;
         for (const auto& step : steps) {
             if (step.kind == StepKind::Compensatable && step.action.changesData()) {
@@ -537,9 +553,14 @@ void Saga::endFailedSaga(SagaId saga, Out& out)
 {
     auto* run = findRun(m_runs, saga);
     const auto* first = entry(saga, 0);
-    const bool gone =
-        first != nullptr && first->state != EntryState::Done && first->state != EntryState::Parked;
-    if (run != nullptr && run->isOpen() && gone) {
+    const bool isCompensated =
+        // Only the service that began the saga ends it, and only once.
+        run != nullptr
+        && run->isOpen()
+        // Compensations run in reverse order, so the first step is the last one in effect.
+        && first != nullptr && first->state != EntryState::Done
+        && first->state != EntryState::Parked;
+    if (isCompensated) {
         run->reason = first->reason;
         out.infers(run->request, "", forwardOf(saga));
         out.applies("endsUndone", saga);

@@ -19,6 +19,12 @@ constexpr node::Subject forwardOf(SagaId saga)
     return {"forward", saga};
 }
 
+/// Returns the subject for the round in which an orchestrator confirms a saga to its services.
+constexpr node::Subject confirmRoundOf(SagaId saga)
+{
+    return {"confirm", saga};
+}
+
 /// The saga number with which a client's Cancel tells a service to fail its next step. No saga has
 /// this number.
 constexpr SagaId nextSaga = 0;

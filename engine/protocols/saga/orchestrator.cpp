@@ -51,13 +51,15 @@ void Saga::runNextStep(const Moment& moment, Run& run, Out& out)
     }
     run.tries = 0;
     run.failedTry = 0;
-    if (run.at == run.steps.size()) {
+    // A saga succeeds only with all of its steps (Garcia-Molina and Salem §1).
+    const bool isComplete = run.at == run.steps.size();
+    if (isComplete) {
         --run.at;
-        out.applies("completes", run.saga);
         finishSaga(run, SagaState::Completed, out);
+        out.applies("completes", run.saga);
     } else {
         if (out.isMarking()) {
-            out.applies("asksStep", run.saga, run.at + 1, m_plan->nodeOf(stepOf(run)));
+            out.applies("asksStep", run.saga, stepOf(run).number, m_plan->nodeOf(stepOf(run)));
         }
         ask(moment, run, out);
     }
@@ -140,12 +142,17 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
     // so they are logged lazily. If a crash loses such a log entry, the step is requested again.
     const bool maybeUndone = stepOf(run).kind == StepKind::Compensatable;
     if (!hasBug(Mistake::NoSagaLog)) {
-        out.applies("logsStep", run.saga, run.at + 1);
+        out.applies("logsStep", run.saga, stepOf(run).number);
     }
     appendToSagaLog(run, StepLogged{run.saga, run.at, StepState::Done, values},
                     maybeUndone ? node::Sync::Forced : node::Sync::Lazy, out);
-    if (run.at + 1 == planOf(run).pointOfNoReturn) {
+    // The pivot has no compensation, so from here on the saga can only complete (§4.3.2).
+    const bool passesPivot = run.at + 1 == planOf(run).pointOfNoReturn;
+    if (passesPivot) { // Rule: passesPivot
         passPointOfNoReturn(moment, run, out);
+        if (run.at + 1 < run.steps.size()) {
+            out.applies("passesPivot", run.saga, stepOf(run).number);
+        }
     }
     runNextStep(moment, run, out);
 }
@@ -165,6 +172,7 @@ void Saga::passPointOfNoReturn(const Moment& moment, Run& run, Out& out)
         return;
     }
     out.note("saga {} is past its point of no return", run.saga);
+    out.beginsRound(confirmRoundOf(run.saga), run.unsettled, run.unsettled.size());
     sendConfirms(moment, run, out);
 }
 
@@ -194,9 +202,11 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirmed& message, Out& 
     }
     m_repeats.answer(confirmKey(run->saga), from);
     out.applies("countsSettled", run->saga, run->unsettled.size());
+    out.countsReply(confirmRoundOf(run->saga), from);
     if (!run->unsettled.empty()) {
         return;
     }
+    out.winsRound(confirmRoundOf(run->saga));
     out.disarm(Timer::Confirm, run->saga);
     const auto focus = m_focus;
     appendToSagaLog(*run, SagaSettled{run->saga}, node::Sync::Lazy, out);
@@ -218,7 +228,9 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     }
     m_repeats.answer(stepKey(run->saga), from);
     const auto why = fmt::format("{}: {}", message.step, message.reason);
-    if (message.verdict == Verdict::Declined) {
+    // A refusal is final, so retrying cannot help (Garcia-Molina and Salem §1).
+    const bool isDeclined = message.verdict == Verdict::Declined;
+    if (isDeclined) { // Rule: turnsBack, turnsWithDeclined
         // If the step is already being withdrawn, the reason for the saga's failure was marked
         // earlier.
         if (run->steps[run->at].state == StepState::Asked) {
@@ -227,10 +239,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
         run->steps[run->at].state = StepState::Refused;
         // With the injected bug, the declined step is compensated like the steps before it.
         const bool itself = hasBug(Mistake::CompensatesUnrun);
-        if (!itself) {
-            out.applies("turnsBack");
-        }
-        // Rule: turnsBack
+        out.applies(itself ? "turnsWithDeclined" : "turnsBack", run->saga, stepOf(*run).number);
         beginCompensation(moment, *run, run->at + (itself ? 1 : 0), itself, why, out);
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {
@@ -267,15 +276,19 @@ void Saga::onResponseTimeout(const Moment& moment, Run& run, Out& out)
 void Saga::retryOrCompensate(const Moment& moment, Run& run, const std::string& reason, Out& out)
 {
     const auto& step = stepOf(run);
-    const bool enough = run.tries > m_plan->policyOf(step).retries;
     const bool retriable =
         step.kind == StepKind::Retriable && !hasBug(Mistake::CompensatesAfterPivot);
     const bool isAnswered = run.failedTry == run.tries;
-    if (retriable || !enough) {
+    const bool retries =
+        // After the pivot, the saga can only go forward (§4.3.2).
+        retriable
+        // Before the pivot, attempts are limited, so that the earlier steps do not stay open.
+        || run.tries <= m_plan->policyOf(step).retries;
+    if (retries) {
         if (isAnswered) {
             out.backsOff(forwardOf(run.saga), "again");
         }
-        out.applies(retriable ? "insists" : "pausesStep", run.saga, run.at + 1, run.tries);
+        out.applies(retriable ? "insists" : "pausesStep", run.saga, step.number, run.tries);
         startBackOff(moment, run, out);
         return;
     }
@@ -288,9 +301,8 @@ void Saga::retryOrCompensate(const Moment& moment, Run& run, const std::string& 
     } else {
         // Compensate the current step too, because it may have run without a response, or may still
         // run later.
-        if (step.kind != StepKind::Retriable) {
-            out.applies("givesUpStep", run.saga, m_plan->nodeOf(step), run.tries);
-        }
+        out.applies(step.kind == StepKind::Retriable ? "turnsAfterPivot" : "givesUpStep", run.saga,
+                    step.number, run.tries);
         beginCompensation(moment, run, run.at + 1, true, reason, out);
     }
 }

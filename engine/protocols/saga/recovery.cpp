@@ -48,7 +48,9 @@ void Saga::compensateNextStep(const Moment& moment, Run& run, Out& out)
     run.tries = 0;
     run.failedTry = 0;
     const auto next = nextToCompensate(run);
-    if (!next) {
+    // A failed saga ends only when none of its steps can be in effect (§1).
+    const bool isCompensated = !next;
+    if (isCompensated) {
         for (auto& mark : run.steps) {
             mark.state = mark.state == StepState::Done ? StepState::Undone : mark.state;
         }
@@ -59,7 +61,7 @@ void Saga::compensateNextStep(const Moment& moment, Run& run, Out& out)
     }
     run.at = *next;
     if (!hasBug(Mistake::ForwardCompensation)) {
-        out.applies("asksUndo", run.saga, run.at + 1, m_plan->nodeOf(stepOf(run)));
+        out.applies("asksUndo", run.saga, stepOf(run).number, m_plan->nodeOf(stepOf(run)));
     }
     sendCompensate(moment, run, out);
 }
@@ -100,7 +102,9 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
         return;
     }
     m_repeats.answer(stepKey(run->saga), from);
-    if (run->state == SagaState::Running) { // The pivot was withdrawn before it ran.
+    // A saga that still goes forward asks only to withdraw its pivot, which now never runs.
+    const bool isPivotWithdrawn = run->state == SagaState::Running;
+    if (isPivotWithdrawn) {
         run->steps[run->at].state = StepState::Refused;
         out.applies("turnsAtPivot", run->saga);
         beginCompensation(moment, *run, run->at, false, run->reason, out);
@@ -109,7 +113,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
     out.disarm(Timer::Answer, run->saga);
     out.disarm(Timer::BackOff, run->saga);
     const auto state = message.ran ? StepState::Undone : StepState::Refused;
-    out.applies("notesUndone", run->saga, run->at + 1);
+    out.applies("notesUndone", run->saga, stepOf(*run).number);
     appendToSagaLog(*run, StepLogged{run->saga, run->at, state, {}}, node::Sync::Lazy, out);
     compensateNextStep(moment, *run, out);
 }
@@ -128,11 +132,13 @@ void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed
     run->failedTry = run->tries;
     ++run->failures;
     m_repeats.answer(stepKey(run->saga), from);
-    if (run->failures > m_plan->policyOf(stepOf(*run)).retries) {
+    // A compensation that keeps failing needs manual intervention (§6).
+    const bool needsOperator = run->failures > m_plan->policyOf(stepOf(*run)).retries;
+    if (needsOperator) {
         park(*run, message.reason, out);
     } else {
         out.sleeps(subjectOf(run->saga), "undoAgain");
-        out.applies("pausesUndo", run->saga, run->at + 1, run->failures);
+        out.applies("pausesUndo", run->saga, stepOf(*run).number, run->failures);
         startBackOff(moment, *run, out);
     }
 }
@@ -147,7 +153,7 @@ void Saga::park(Run& run, const std::string& reason, Out& out)
     out.note("alarm: the compensation of {} of saga {} has failed {} times ({}): it is parked for "
              "a person",
              stepOf(run).name, run.saga, run.failures, reason);
-    out.applies("parks", run.saga, run.at + 1);
+    out.applies("parks", run.saga, stepOf(run).number);
     appendToSagaLog(run, SagaParks{run.saga, run.at, run.tries, reason}, node::Sync::Forced, out);
     out.sleeps(subjectOf(run.saga), "parked");
     replyToClient(run, out);

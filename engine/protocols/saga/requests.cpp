@@ -229,8 +229,10 @@ void Saga::handleRequest(const Moment& moment, RequestId id, const Cancel& cance
     acceptRequest(id, run->saga, out); // Rule: cancels
     const std::string reason = "a client cancels it";
     markReportedFailure(out, run->saga, "cancelled");
-    out.applies("cancels", run->saga);
-    if (stepOf(*run).kind == StepKind::Pivot) {
+    // The pivot has no compensation, and only its service knows whether it has run.
+    const bool isAtPivot = stepOf(*run).kind == StepKind::Pivot;
+    out.applies("cancels", run->saga, isAtPivot);
+    if (isAtPivot) {
         out.disarm(Timer::BackOff, run->saga);
         withdrawPivot(moment, *run, reason, out);
     } else {

@@ -167,6 +167,7 @@ private:
                                                  const std::string& step, const Values&,
                                                  std::uint32_t tryNumber, SagaId below) const;
     [[nodiscard]] Outcome executeStep(const Moment&, const StepCall&, Out&);
+    [[nodiscard]] Outcome runAction(const Moment&, const StepCall&, Outcome outcome, Out&) const;
     [[nodiscard]] Outcome compensateStep(const Moment&, const StepCall&, bool byHand, Out&) const;
     [[nodiscard]] Outcome compensateUnexecuted(const StepCall&, Out&) const;
     [[nodiscard]] Outcome runCompensation(const StepCall&, const Entry&, Out&) const;

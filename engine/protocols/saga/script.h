@@ -100,6 +100,9 @@ struct StepPlan
     std::optional<std::uint32_t> retries{};
     std::optional<Duration> backOff{};
     std::optional<Duration> maxBackOff{};
+    /// Counts from 1 through all sagas of the script. A rule's sentence finds the step's name by
+    /// it.
+    std::uint32_t number = 0;
 };
 
 struct ParameterPlan

@@ -188,6 +188,7 @@ private:
         checkDefaults();
         m_plan.pointOfNoReturn = 0;
         for (std::size_t i = 0; i < m_plan.steps.size(); ++i) {
+            m_plan.steps[i].number = ++m_stepCount;
             if (m_plan.steps[i].kind != StepKind::Retriable) {
                 m_plan.pointOfNoReturn = i + 1;
             }
@@ -544,6 +545,7 @@ private:
     std::vector<Token> m_tokens;
     std::size_t m_at = 0;
     Script m_script;
+    std::uint32_t m_stepCount = 0; ///< the steps of all sagas so far
     SagaPlan m_plan;
     std::vector<Token> m_defaults; ///< defaults of the saga's parameters, in order
     std::set<std::string> m_values; ///< the names under which earlier `read`s have saved values

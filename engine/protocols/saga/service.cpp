@@ -184,7 +184,7 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         asked != m_accepted.end()) {
         asked->saga = call.saga;
         outcome.isOnRequest = true;
-        out.applies("failsOnRequest", call.saga, call.step + 1);
+        out.applies("failsOnRequest", call.saga, step.number);
     }
     // A step after the pivot must not be declined, so there a failure that a client has requested
     // is only temporary.
@@ -192,7 +192,7 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
     if ((outcome.isOnRequest && step.kind == StepKind::Retriable)
         || strikes(step.action.fails, call.tryNumber, moment.dice)) {
         if (!outcome.isOnRequest) {
-            out.applies("failsStep", call.saga, call.step + 1, call.tryNumber);
+            out.applies("failsStep", call.saga, step.number, call.tryNumber);
         }
         outcome.kind = Kind::Failed;
         outcome.reason = "it fails this time";
@@ -204,29 +204,37 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         ? lockHolderOf(step.action, *call.values, m_records, call.saga)
         : 0;
     if (holder != 0) {
-        out.applies("respectsLock", call.saga, call.step + 1, holder);
+        out.applies("respectsLock", call.saga, step.number, holder);
         outcome.kind = Kind::Busy;
         outcome.reason = fmt::format("saga {} holds a semantic lock", holder);
         return outcome;
     }
+    return runAction(moment, call, std::move(outcome), out);
+}
+
+/// Runs the step's local transaction, which commits or is declined.
+Outcome Saga::runAction(const Moment& moment, const StepCall& call, Outcome outcome, Out& out) const
+{
+    using Kind = Outcome::Kind;
+    const auto& step = call.stepPlan();
     LocalTransactionExecutor work(m_data, m_records, m_entries, rulesOf(*this),
                                   {call.saga, call.step, step.kind, false, call.plan, &out},
                                   *call.values);
+    const bool isInjected =
+        outcome.isOnRequest || strikes(step.action.declines, call.tryNumber, moment.dice);
     auto declined =
-        outcome.isOnRequest || strikes(step.action.declines, call.tryNumber, moment.dice)
-        ? std::optional<std::string>("it is declined")
-        : work.run(step.action);
+        isInjected ? std::optional<std::string>("it is declined") : work.run(step.action);
     outcome.remarks = work.remarks();
     outcome.anomalies = work.anomalies();
     if (declined && step.kind == StepKind::Retriable) {
         // A number would be out of range. The saga is past its pivot, so the step must be retried.
-        out.applies("failsStep", call.saga, call.step + 1, call.tryNumber);
+        out.applies("failsStep", call.saga, step.number, call.tryNumber);
         outcome.kind = Kind::Failed;
         outcome.reason = *declined;
         return outcome;
     }
     if (declined) {
-        out.applies("declines", call.saga, call.step + 1);
+        out.applies("declines", call.saga, step.number, !isInjected);
         outcome.kind = Kind::Refused;
         // The refusal is stored, because a declined step is not compensated. A late copy of the
         // request could otherwise succeed, and its effect would stay.
@@ -235,9 +243,11 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         outcome.reason = *declined;
         return outcome;
     }
-    if (!again && !hasBug(Mistake::AnswersBeforeDurable)) {
-        out.applies("executes", call.saga, call.step + 1);
-    }
+    const bool again = entry(call.saga, call.step) != nullptr; // only with an injected bug
+    const bool triggersNext = !m_plan->isOrchestrated() && call.step + 1 < call.plan->steps.size();
+    const auto* rule = hasBug(Mistake::AnswersBeforeDurable) ? "executesUnsynced" : "executes";
+    out.applies(again ? "executesAgain" : rule, call.saga, step.number,
+                triggersNext ? step.number + 1 : 0);
     outcome.commit = commitOf(call, Effect::Action, EntryState::Done);
     outcome.commit->changes = work.changes();
     outcome.commit->entry.touches = work.touches();
@@ -272,21 +282,21 @@ Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool by
         return outcome;
     }
     if (byHand) {
-        out.applies("skipsCompensation", call.saga, call.step + 1);
+        out.applies("skipsCompensation", call.saga, step.number);
         outcome.commit = commitOf(call, Effect::ByHand, EntryState::Undone);
         outcome.commit->entry.values = before->values;
         outcome.commit->entry.touches = before->touches;
         return outcome;
     }
     if (step.undo && strikes(step.undo->fails, call.tryNumber, moment.dice)) {
-        out.applies("failsUndo", call.saga, call.step + 1);
+        out.applies("failsUndo", call.saga, step.number);
         outcome.kind = Kind::Failed;
         outcome.reason = "it fails this time";
         return outcome;
     }
     auto undone = runCompensation(call, *before, out); // Rule: compensates
-    if (undone.commit && !again) {
-        out.applies("compensates", call.saga, call.step + 1);
+    if (undone.commit) {
+        out.applies(again ? "compensatesNeedlessly" : "compensates", call.saga, step.number);
     }
     return undone;
 }
@@ -299,12 +309,16 @@ Outcome Saga::compensateUnexecuted(const StepCall& call, Out& out) const
     if (hasBug(Mistake::CompensatesUnrun) && step.undo) {
         Entry never;
         never.values = *call.values;
-        return runCompensation(call, never, out);
+        auto undone = runCompensation(call, never, out);
+        if (undone.commit) {
+            out.applies("compensatesNeedlessly", call.saga, step.number);
+        }
+        return undone;
     }
     Outcome outcome;
     outcome.ran = false;
     if (entry(call.saga, call.step) == nullptr && !hasBug(Mistake::NoTombstone)) {
-        out.applies("leavesTombstone", call.saga, call.step + 1);
+        out.applies("leavesTombstone", call.saga, call.stepPlan().number);
         outcome.commit = commitOf(call, Effect::None, EntryState::Withdrawn);
         outcome.commit->entry.reason = "it was withdrawn";
     } else if (!hasBug(Mistake::NoTombstone)) {
@@ -321,7 +335,7 @@ Outcome Saga::runCompensation(const StepCall& call, const Entry& before, Out& ou
                                   {call.saga, call.step, step.kind, true, call.plan, &out},
                                   before.values);
     if (auto declined = step.undo ? work.run(*step.undo) : std::nullopt) {
-        out.applies("failsUndo", call.saga, call.step + 1);
+        out.applies("failsUndo", call.saga, call.stepPlan().number);
         outcome.kind = Outcome::Kind::Failed;
         outcome.reason = *declined;
         return outcome;
@@ -351,6 +365,11 @@ void Saga::commit(Outcome& outcome, Out& out)
         return;
     }
     const auto& write = *outcome.commit;
+    // Sagas lack isolation, so one can overwrite a change that it has not read (§4.3.1).
+    const bool losesUpdate = outcome.anomalies.lostUpdates > 0 && !write.changes.empty();
+    if (losesUpdate) {
+        out.applies("losesUpdate", write.entry.saga);
+    }
     noteDirtyReaders(write, out);
     serviceState().commit(write);
     pruneFinished(write.entry.saga, write.below);

@@ -256,7 +256,7 @@ void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out
     out.disarm(Timer::Attempt, aboutOf(serial, attempt->number));
     open.underWay.erase(attempt);
     if (relay.outcome == Outcome::Served) {
-        out.applies("answersClient", relay.backend);
+        out.applies("answersClient", relay.backend, relay.request.client);
         raiseLimit(moment.now - open.since);
         finishRequest(serial, relay.backend, out);
         return;
@@ -294,13 +294,16 @@ void Agent::onAttemptFailed(const Moment& moment, std::uint64_t serial, std::str
         out.applies("awaitsOther", open.underWay.back().number);
         return; // Another attempt is still running.
     }
+    // One request must not load the backends indefinitely (Beyer et al. §21).
+    const bool hasAttemptLeft = open.attempts < parameters().attempts;
     // Without the budget, retries would multiply the load just when the backends are overloaded.
-    if (open.attempts >= parameters().attempts) {
-        out.applies("givesUp", open.attempts);
+    const bool retries = hasAttemptLeft && takeRetryToken();
+    if (!hasAttemptLeft) {
+        out.applies("givesUp", open.attempts, open.request.client);
         failRequest(serial, why, out);
-    } else if (!takeRetryToken()) {
+    } else if (!retries) {
         out.note("has no retry left in its budget");
-        out.applies("keepsBudget", open.attempts);
+        out.applies("keepsBudget", open.attempts, open.request.client);
         failRequest(serial, why, out);
     } else {
         out.disarm(Timer::Hedge, serial);
@@ -341,7 +344,7 @@ void Agent::retry(const Moment& moment, std::uint64_t serial, Out& out)
 
 void Agent::onDeadline(std::uint64_t serial, Out& out)
 {
-    out.applies("meetsDeadline");
+    out.applies("meetsDeadline", m_open.at(serial).request.client);
     failRequest(serial, "its deadline has passed", out);
 }
 

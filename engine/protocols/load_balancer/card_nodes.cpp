@@ -1,10 +1,45 @@
 #include "engine/protocols/load_balancer/pictures.h"
 
 namespace lightcone::protocols::load_balancer {
+namespace {
+
+using node::Voice;
+
+std::vector<node::WordsCard> milestoneRows()
+{
+    return {
+        {"picksAtRandom", "", "picks {1}"},
+        {"picksInTurn", "", "picks {1}"},
+        {"picksByWeight", "", "picks {1}"},
+        {"picksSmoothly", "", "picks {1}"},
+        {"picksLeastLoaded", "", "picks {1}"},
+        {"picksBetterOfTwo", "", "picks {1}"},
+        {"picksOnRing", "", "picks {1}"},
+        {"picksFromTable", "", "picks {1}"},
+        {"answersClient", "", "responds", Voice::Consent},
+        {"retries", "", "backs off"},
+        {"keepsBudget", "", "no retry budget", Voice::Refusal},
+        {"givesUp", "", "gives up", Voice::Refusal},
+        {"meetsDeadline", "", "deadline passes", Voice::Refusal},
+        {"hedges", "", "hedges"},
+        {"hasNoBackend", "", "no usable backend", Voice::Refusal},
+        {"timesOutBackend", "", "{1} times out", Voice::Refusal},
+        {"takesForDown", "", "marks {1} down", Voice::Refusal},
+        {"takesForUp", "", "marks {1} up", Voice::Consent},
+        {"ejects", "", "ejects {1}", Voice::Refusal},
+        {"readmits", "", "readmits {1}", Voice::Consent},
+        {"drains", "", "drains {1}"},
+        {"undrains", "", "undrains {1}"},
+        {"serves", "", "starts serving"},
+        {"queues", "", "queues the request"},
+        {"shedsLoad", "", "queue is full", Voice::Refusal},
+    };
+}
+
+} // namespace
 
 void describeNodes(node::Pictures& pictures)
 {
-    using node::Voice;
     pictures.facts = {
         {"", "failing", "fails", Voice::Refusal},
         {"", "member=backend and slow!=1", "slow ×{slow}", Voice::Refusal},
@@ -33,14 +68,8 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.upstreamTimeout", "", "600ms"},
                             {"newRun.far.deadline", "", "2s"},
                             {"newRun.far.probeEvery", "", "400ms"}});
-    for (const auto* rule :
-         {"picksAtRandom", "picksInTurn", "picksByWeight", "picksSmoothly", "picksLeastLoaded",
-          "picksBetterOfTwo", "picksOnRing", "picksFromTable"}) {
-        pictures.milestones.push_back({rule, "", "picks {1}"});
-    }
-    pictures.milestones.insert(
-        pictures.milestones.end(),
-        {{"serves", "", "starts serving"}, {"queues", "", "queues the request"}});
+    pictures.fields.push_back({"timer.penalty", "", "", Voice::Routine});
+    pictures.milestones = milestoneRows();
     pictures.traffic = {{"", "Clients fetch 64 keys at random times, so that requests queue up.",
                          "keys=64", 240, "clientTimeout=1s clientPatience=1s"}};
     pictures.meters = {{"queue", "member=backend", "waiting", {"queue"}}};

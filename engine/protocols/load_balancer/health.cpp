@@ -107,19 +107,24 @@ void Health::recordProbeResult(const Moment& moment, NodeId backend, bool passed
     if (passed) {
         upstream.probesFailed = 0;
         ++upstream.probesPassed;
-        if (upstream.down && upstream.probesPassed >= parameters().healthyAfter) {
+        // One passed check does not suffice, so that a flapping backend stays out of rotation.
+        const bool recovers = upstream.down && upstream.probesPassed >= parameters().healthyAfter;
+        if (recovers) {
+            upstream.down = false;
             out.applies("takesForUp", backend, upstream.probesPassed);
         }
-        upstream.down = upstream.down && upstream.probesPassed < parameters().healthyAfter;
     } else {
         upstream.probesPassed = 0;
         ++upstream.probesFailed;
-        if (upstream.down || upstream.probesFailed >= parameters().unhealthyAfter) {
-            if (!upstream.down) {
-                out.applies("takesForDown", backend, upstream.probesFailed);
-            }
+        // One failed check does not suffice, because it may be a lost message.
+        const bool goesDown =
+            !upstream.down && upstream.probesFailed >= parameters().unhealthyAfter;
+        if (goesDown) {
             markDown(backend, out);
             upstream.down = true;
+            out.applies("takesForDown", backend, upstream.probesFailed);
+        } else if (upstream.down) {
+            markDown(backend, out);
         }
     }
     updateStatus(moment, backend, out);
@@ -200,14 +205,17 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     const auto backend = failed.backend;
     auto& upstream = m_backends[backend];
     const auto after = parameters().ejectAfter;
-    // The number of ejected backends is capped. Otherwise a fault that all backends share would
-    // eject them all, and every request would fail.
     const auto ejected = std::count_if(m_backends.begin(), m_backends.end(),
                                        [](const auto& each) { return each.second.ejected; });
+    const bool watchesRequests = after != 0 && !hasBug(Mistake::ShallowHealthChecks);
     // Rule: ejects
-    if (after == 0 || upstream.failuresInRow < after
-        || static_cast<std::size_t>(ejected) >= m_node.maxEjected()
-        || hasBug(Mistake::ShallowHealthChecks)) {
+    const bool ejects = watchesRequests
+        // Consecutive failures show a fault that health checks may miss (Envoy's outlier
+        // detection).
+        && upstream.failuresInRow >= after
+        // Without a cap, a fault that all backends share would eject them all.
+        && static_cast<std::size_t>(ejected) < m_node.maxEjected();
+    if (!ejects) {
         return;
     }
     upstream.ejected = true;

@@ -214,6 +214,20 @@ void Settings::setCharts(const QStringList& keys)
     m_settings.setValue(QStringLiteral("charts"), keys);
 }
 
+Settings::LastExport Settings::lastExport() const
+{
+    return {m_settings.value(QStringLiteral("export/kind")).toString(),
+            m_settings.value(QStringLiteral("export/format")).toString(),
+            m_settings.value(QStringLiteral("export/folder")).toString()};
+}
+
+void Settings::setLastExport(const LastExport& last)
+{
+    m_settings.setValue(QStringLiteral("export/kind"), last.kind);
+    m_settings.setValue(QStringLiteral("export/format"), last.format);
+    m_settings.setValue(QStringLiteral("export/folder"), last.folder);
+}
+
 QStringList Settings::recentQueries() const
 {
     return m_settings.value(QStringLiteral("run/until")).toStringList();

@@ -64,6 +64,16 @@ public:
     [[nodiscard]] QStringList charts() const;
     void setCharts(const QStringList& keys);
 
+    /// What the export dialog wrote last.
+    struct LastExport
+    {
+        QString kind;
+        QString format;
+        QString folder;
+    };
+    [[nodiscard]] LastExport lastExport() const;
+    void setLastExport(const LastExport& last);
+
     /// Whether the inspector shows all fields of a node.
     [[nodiscard]] bool allFields() const;
     void setAllFields(bool all);

@@ -57,9 +57,6 @@ std::vector<dialogs::exports::ExportableView> TimelinePanel::exportViews() const
         views.push_back({tr("Timeline"), [drawing = diagram->drawing()] { return drawing; }});
     } else if (const auto& prepared = canvas.renderedTimeline()) {
         views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
-        if (!selection.innerRange() && !canvas.showsOverview()) {
-            views.back().timeline = canvas.pictureOptions();
-        }
     }
     return views;
 }

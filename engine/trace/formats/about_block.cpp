@@ -52,6 +52,8 @@ enum class AboutPart : std::uint8_t {
     Round,
     Stall,
     Release,
+    RuleRank, ///< of the preceding Rule, whose mistakes extend to the end of its own part
+    RoundCaptions, ///< of the preceding Round
 };
 
 /// The card's lists of words. A file identifies a list by its index in this array.
@@ -183,6 +185,32 @@ void writeAlgorithm(AboutWriter& out, const node::Pictures& pictures)
                     writer.text(mistake);
                 }
             });
+            if (rule.rank != node::Rank::Notable) {
+                out.record(AboutPart::RuleRank, [&](ByteWriter& writer) {
+                    writer.byte(static_cast<std::uint8_t>(rule.rank));
+                    writer.byte(static_cast<std::uint8_t>(rule.decision));
+                });
+            }
+        }
+    }
+}
+
+void writeRounds(AboutWriter& out, const node::Pictures& pictures)
+{
+    for (const auto& round : pictures.rounds) {
+        out.record(AboutPart::Round, [&](ByteWriter& writer) {
+            for (const auto* text : {&round.name, &round.request, &round.number, &round.title,
+                                     &round.tally, &round.entries, &round.when}) {
+                writer.text(*text);
+            }
+            writer.byte(round.isCumulative ? 1 : 0);
+            writer.byte(round.endsWithRole ? 1 : 0);
+        });
+        if (!round.needs.empty() || !round.won.empty()) {
+            out.record(AboutPart::RoundCaptions, [&](ByteWriter& writer) {
+                writer.text(round.needs);
+                writer.text(round.won);
+            });
         }
     }
 }
@@ -234,16 +262,7 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
             }
         });
     }
-    for (const auto& round : pictures.rounds) {
-        out.record(AboutPart::Round, [&](ByteWriter& writer) {
-            for (const auto* text : {&round.name, &round.request, &round.number, &round.title,
-                                     &round.tally, &round.entries, &round.when}) {
-                writer.text(*text);
-            }
-            writer.byte(round.isCumulative ? 1 : 0);
-            writer.byte(round.endsWithRole ? 1 : 0);
-        });
-    }
+    writeRounds(out, pictures);
     for (const auto& wait : pictures.waits) {
         out.record(AboutPart::Wait, [&](ByteWriter& writer) {
             writer.text(wait.name);
@@ -354,6 +373,7 @@ public:
         takeText(part, bytes);
         takeCard(part, reader);
         takePictures(part, reader);
+        takeAddition(part, reader);
         takeRun(part, reader);
         return reader.ok() && m_ok;
     }
@@ -540,6 +560,29 @@ private:
             }
         } else if (part == static_cast<std::uint64_t>(AboutPart::Line)) {
             pictures.lines.push_back({text(), text(), text()});
+        }
+    }
+
+    /// Reads a part that completes the preceding rule or round. A rank or a decision of a newer
+    /// build leaves the default.
+    void takeAddition(std::uint64_t part, ByteReader& reader)
+    {
+        auto& pictures = whole.about.card.pictures;
+        if (part == static_cast<std::uint64_t>(AboutPart::RuleRank) && !pictures.algorithm.empty()
+            && !pictures.algorithm.back().rules.empty()) {
+            auto& rule = pictures.algorithm.back().rules.back();
+            if (const auto rank = static_cast<node::Rank>(reader.byte());
+                rank <= node::Rank::Decisive) {
+                rule.rank = rank;
+            }
+            if (const auto decision = static_cast<node::Decision>(reader.byte());
+                decision <= node::Decision::Loss) {
+                rule.decision = decision;
+            }
+        } else if (part == static_cast<std::uint64_t>(AboutPart::RoundCaptions)
+                   && !pictures.rounds.empty()) {
+            pictures.rounds.back().needs = reader.text();
+            pictures.rounds.back().won = reader.text();
         }
     }
 

@@ -1,11 +1,14 @@
 #include "engine/node/catalog.h"
-#include "engine/render/algorithm/rule_template.h"
+#include "engine/render/algorithm/step_facts.h"
 #include "engine/trace/card_evaluator.h"
 #include "engine/trace/marks.h"
 #include "tests/resources/words.h"
 
 #include <gmock/gmock.h>
 
+#include <bit>
+#include <cstdlib>
+#include <fstream>
 #include <map>
 #include <sstream>
 
@@ -76,7 +79,9 @@ public:
         for (const auto& group : about().card.pictures.algorithm) {
             for (const auto& rule : group.rules) {
                 if (parameters().holds(group.when) && parameters().holds(rule.when)) {
-                    shown[rule.name] = &rule;
+                    if (!shown.emplace(rule.name, &rule).second) {
+                        diagnostics.insert(rule.name + " has two rows in one mode");
+                    }
                     core += group.isFolded ? 0 : 1;
                 }
             }
@@ -117,6 +122,8 @@ public:
     std::size_t core = 0;
     RuleNames diagnostics;
     RuleNames reported;
+    /// A line for people to read, by the name of a rule and the alternative of its narration.
+    std::map<std::pair<std::string, std::size_t>, std::string> sentences;
 
 private:
     static scenario::parser::PlanPtr planFor(const std::string& text,
@@ -151,9 +158,12 @@ private:
             const auto row = shown.find(rule.name);
             if (row == shown.end()) {
                 diagnostics.insert(fmt::format("{} is marked, but not shown", rule.name));
-            } else if (m_filled.emplace(row->second, occasion, rule.values.size()).second) {
-                const auto after = now.describe();
-                fill(row->second->told, id, rule.values, &after);
+            } else if (std::has_single_bit(++m_uses[{row->second, occasion, rule.values.size()}])) {
+                // Later uses can reach other alternatives, but describing each state is too slow.
+                const auto was = before && event.kind != trace::Kind::Restart ? before->describe()
+                                                                              : describe::Value();
+                const auto is = now.describe();
+                fillRule(*row->second, id, rule.values, {was.exists() ? &was : nullptr, &is});
             }
             if (std::ranges::any_of(rule.values,
                                     [](auto each) { return each.isNode && each.number == 0; })) {
@@ -196,27 +206,43 @@ private:
 
     void examineMessage(EventId id, const trace::Event& event)
     {
-        if (m_filled.emplace(nullptr, event.payload->name(), event.detail).second) {
+        if (++m_uses[{nullptr, std::string(event.payload->name()), event.detail}] == 1) {
             for (const auto& row : about().card.pictures.meanings) {
                 if (row.name == event.payload->name()) {
-                    fill(row.words, id, {}, nullptr);
+                    report(render::bindTemplate(row.words, *m_trace, id, {}, {}));
                 }
             }
         }
     }
 
-    void fill(const std::string& words, EventId id, std::span<const node::RuleValue> values,
-              const describe::Value* after)
+    void report(const render::BoundTemplate& bound)
     {
-        const auto filled =
-            render::fillRuleTemplate(words, *m_trace, id, values, {nullptr, after}, {});
-        (filled.isComplete ? reported : diagnostics).insert(filled.text);
+        (bound.isComplete ? reported : diagnostics).insert(render::proseOf(bound, about(), {}));
+    }
+
+    void fillRule(const node::RuleCard& rule, EventId id, std::span<const node::RuleValue> values,
+                  render::StepStates states)
+    {
+        const auto bound = render::bindTemplate(rule.told, *m_trace, id, values, states);
+        report(bound);
+        std::string box;
+        for (const auto& milestone : render::milestonesOf(*m_trace, id, states)) {
+            if (milestone.rule.row == &rule) {
+                box = render::labelTextOf(milestone.text, about(), {});
+            }
+        }
+        const auto [title, rest] = render::narrationOf(bound, about(), {});
+        constexpr std::array ranks{"routine", "notable", "decisive"};
+        sentences.try_emplace({rule.name, bound.alternative},
+                              fmt::format("{}, {}: {} / {} [{}]", rule.name,
+                                          ranks.at(static_cast<std::size_t>(rule.rank)), title,
+                                          rest, box));
     }
 
     ScenarioRunner m_runner;
     std::shared_ptr<trace::Trace> m_trace;
     std::map<NodeId, std::unique_ptr<node::Node>> m_states;
-    std::set<std::tuple<const node::RuleCard*, std::string, std::size_t>> m_filled;
+    std::map<std::tuple<const node::RuleCard*, std::string, std::size_t>, std::uint64_t> m_uses;
 };
 
 RuleNames matchesIn(const std::string& text, const std::regex& pattern)
@@ -234,7 +260,12 @@ protected:
         std::map<std::string, node::RuleCard> all;
         for (const auto& group : card().pictures.algorithm) {
             for (const auto& rule : group.rules) {
-                EXPECT_TRUE(all.emplace(rule.name, rule).second) << rule.name;
+                // A rule can have one row for each mode.
+                const auto [known, isNew] = all.emplace(rule.name, rule);
+                EXPECT_TRUE(isNew || !(group.when + rule.when).empty()) << rule.name;
+                if (!isNew) {
+                    std::ranges::copy(rule.mistakes, std::back_inserter(known->second.mistakes));
+                }
             }
         }
         return all;
@@ -259,11 +290,12 @@ INSTANTIATE_TEST_SUITE_P(Shipped, Algorithms, testing::ValuesIn(onlySimulated(ta
 
 TEST_P(Algorithms, StepsAndRulesCoverEachOther)
 {
-    constexpr std::size_t rulesOnAPage = 24;
+    constexpr std::size_t rulesOnAPage = 32;
     AlgorithmRuns runs(GetParam());
     auto unreached = rules();
     auto untold = runs.lists["tells"];
     std::map<std::string, bool> isReachedInMode;
+    std::map<std::string, decltype(MarkedRun::sentences)> sentencesByMode;
     for (const auto& text : runs.scenarios) {
         const auto title = text.substr(0, text.find('\n'));
         MarkedRun run(text, {});
@@ -276,6 +308,7 @@ TEST_P(Algorithms, StepsAndRulesCoverEachOther)
         for (const auto& parameter : runs.lists["mode"]) {
             mode += run.parameters().textAt(parameter).value_or("?");
         }
+        sentencesByMode[mode].merge(run.sentences);
         for (const auto& [name, rule] : run.shown) {
             const auto use = run.firstUse(name);
             isReachedInMode[mode + " " + name] |= static_cast<bool>(use);
@@ -291,6 +324,33 @@ TEST_P(Algorithms, StepsAndRulesCoverEachOther)
         ADD_FAILURE() << "no run reaches " << name;
     }
     EXPECT_THAT(untold, testing::IsEmpty());
+    if (const auto* folder = std::getenv("LIGHTCONE_SENTENCES")) {
+        std::filesystem::create_directories(folder);
+        std::ofstream file(std::filesystem::path(folder) / (GetParam() + ".txt"));
+        for (const auto& [mode, sentences] : sentencesByMode) {
+            file << "\n== " << mode << '\n';
+            for (const auto& [key, line] : sentences) {
+                file << line << '\n';
+            }
+        }
+    }
+}
+
+TEST_P(Algorithms, EachDecisiveRuleIsShownAndHasAShortText)
+{
+    std::size_t decisive = 0;
+    for (const auto& group : card().pictures.algorithm) {
+        for (const auto& rule : group.rules) {
+            if (rule.rank == node::Rank::Decisive) {
+                ++decisive;
+                EXPECT_FALSE(group.isFolded) << rule.name;
+                EXPECT_TRUE(std::ranges::contains(card().pictures.milestones, rule.name,
+                                                  &node::WordsCard::name))
+                    << rule.name;
+            }
+        }
+    }
+    EXPECT_GT(decisive, 0U);
 }
 
 TEST_P(Algorithms, EachMarkInTheCodeNamesARule)
@@ -352,7 +412,15 @@ TEST_P(Algorithms, AreTranslatedWithTheSamePlaces)
     const std::regex place(R"(\{([^}]*)\})");
     for (const auto& text : texts) {
         expectTranslated(phrases, text, GetParam());
-        EXPECT_EQ(matchesIn(phrases(text), place), matchesIn(text, place)) << text;
+        const auto translation = phrases(text);
+        const auto own = render::alternativesOf(text);
+        const auto translated = render::alternativesOf(translation);
+        ASSERT_EQ(translated.size(), own.size()) << text;
+        for (std::size_t i = 0; i < own.size(); ++i) {
+            EXPECT_EQ(matchesIn(std::string(translated[i]), place),
+                      matchesIn(std::string(own[i]), place))
+                << text;
+        }
     }
 }
 

@@ -1,7 +1,6 @@
 #include "engine/render/algorithm/explanation.h"
 
-#include "engine/render/algorithm/rule_template.h"
-#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/algorithm/step_facts.h"
 #include "engine/render/algorithm/unusual_steps.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/meaning.h"
@@ -36,7 +35,9 @@ public:
         const auto rules = rulesOfStep(m_trace, step);
         const auto* main = mainRuleOf(rules);
         auto reported = deedOf(Part::Summary, step, main);
-        m_made.title = std::move(reported.head);
+        const auto facts = mainFactsBetween(m_trace, step, step, m_vocabulary);
+        m_made.title = facts.empty() ? std::move(reported.head)
+                                     : titleOfFacts(m_trace, m_source.states, facts, m_vocabulary);
         const bool leads = main == nullptr || main == rules.data();
         add({Part::Summary, {}, leads ? std::move(reported.text) : ""});
         const auto ground = rootCauseOf(step);
@@ -48,16 +49,16 @@ public:
             const auto& row = *main->row;
             add({Part::Rule,
                  m_vocabulary.translate(row.text),
-                 joined(isViolatedByInjectedBug(m_about, row) ? say("This run breaks the rule.")
-                                                              : "",
-                        m_vocabulary.translate(row.purpose)),
+                 joinedSentences(
+                     isViolatedByInjectedBug(m_about, row) ? say("This run breaks the rule.") : "",
+                     m_vocabulary.translate(row.purpose)),
                  Link::Rule,
                  {},
                  row.name});
         }
         addTrigger(step, !ground.head.empty());
-        const auto states = statesAround(step);
-        for (auto& line : changesBetween(*states.before, *states.after, m_about, m_vocabulary)) {
+        readStatesAround(step);
+        for (auto& line : changesBetween(m_before, m_after, m_about, m_vocabulary)) {
             nameRoles(line, m_trace[step].node);
             add(std::move(line));
         }
@@ -66,16 +67,10 @@ public:
         return std::move(m_made);
     }
 
-    ExplanationText summaryOf(EventId step) &&
+    Narration ofTrigger(EventId step) &&
     {
-        const auto rules = rulesOfStep(m_trace, step);
-        const auto* main = mainRuleOf(rules);
-        m_made.title = deedOf(Part::Summary, step, main).head;
-        if (main != nullptr) {
-            const auto& row = *main->row;
-            add({Part::Rule, m_vocabulary.translate(row.text), {}, Link::Rule, {}, row.name});
-        }
-        return std::move(m_made);
+        auto line = deedOf(Part::Summary, step, nullptr);
+        return {std::move(line.head), std::move(line.text)};
     }
 
     ExplanationText ofMessage(EventId message) &&
@@ -135,12 +130,6 @@ private:
         return message;
     }
 
-    static std::string joined(const std::string& first, const std::string& second)
-    {
-        return first + (first.empty() || second.empty() || first.ends_with("。") ? "" : " ")
-            + second;
-    }
-
     [[nodiscard]] std::string name(NodeId id) const
     {
         return displayNameOf(m_about, id, m_vocabulary);
@@ -188,9 +177,9 @@ private:
         return effects;
     }
 
-    StepStates statesAround(EventId step)
+    void readStatesAround(EventId step)
     {
-        if (std::exchange(m_statesOf, step) != step && m_source.states != nullptr) {
+        if (m_source.states != nullptr) {
             const std::array events{EventId(step.value - 1), step};
             m_source.states->visit(events, [&](EventId at, const trace::ClusterState& state) {
                 const auto* own = state.node(m_trace[step].node);
@@ -198,7 +187,6 @@ private:
                 return true;
             });
         }
-        return {&m_before, &m_after};
     }
 
     /// If the changed field is the node's role, rewrites the change with the role names that the
@@ -221,27 +209,10 @@ private:
         }
     }
 
-    /// Returns the rule's sentence for this step. Loading the node's states is expensive and few
-    /// templates need them, so the first attempt fills the template without states.
-    std::string ruleTextOf(EventId step, const StepRule& rule)
+    [[nodiscard]] Narration narrationOfRule(EventId step, const StepRule& rule) const
     {
-        auto reported =
-            fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_vocabulary);
-        if (!reported.isComplete) {
-            reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values,
-                                        statesAround(step), m_vocabulary);
-        }
-        return reported.text.empty() ? m_vocabulary.translate(rule.row->text) : reported.text;
-    }
-
-    /// Splits a text into its first sentence, without the full stop, and the remaining sentences.
-    static std::pair<std::string, std::string> titleAndRest(const std::string& reported)
-    {
-        const auto padded = reported + " ";
-        const std::string_view stop = padded.find("。") < padded.find(". ") ? "。" : ". ";
-        const auto end = std::min(padded.find(stop), reported.size());
-        return {reported.substr(0, end),
-                reported.substr(std::min(end + stop.size(), reported.size()))};
+        const std::array facts{StepFact{step, rule}};
+        return narrationOfFacts(m_trace, m_source.states, facts, m_vocabulary);
     }
 
     /// Returns a line that describes what the step did under the given rule. If `rule` is nullptr,
@@ -249,7 +220,7 @@ private:
     ExplanationText::Line deedOf(Part part, EventId step, const StepRule* rule)
     {
         if (rule != nullptr) {
-            auto [title, rest] = titleAndRest(ruleTextOf(step, *rule));
+            auto [title, rest] = narrationOfRule(step, *rule);
             return {part, std::move(title), std::move(rest), Link::Event, step};
         }
         ExplanationText::Line line{part, triggerOf(step), {}, Link::Event, step};
@@ -286,7 +257,7 @@ private:
     ExplanationText::Line withRootCause(ExplanationText::Line deed)
     {
         if (const auto ground = rootCauseOf(deed.event).head; m_rootCauses.insert(ground).second) {
-            deed.text = joined(deed.text, ground);
+            deed.text = joinedSentences(deed.text, ground);
         }
         return deed;
     }
@@ -347,13 +318,13 @@ private:
         std::stable_partition(rules.begin(), rules.end(), std::mem_fn(&StepRule::isCore));
         auto line = deedOf(part, step, rules.empty() ? nullptr : rules.data());
         for (const auto& text : sentencesOf(step, rules, rules.data())) {
-            line.text = joined(line.text, text);
+            line.text = joinedSentences(line.text, text);
         }
         add(withRootCause(std::move(line)));
     }
 
-    /// Returns a text for each distinct rule of the step, with its number of repetitions. The rules
-    /// after the main rule are housekeeping, and get only their first sentence.
+    /// Returns a text for each distinct rule of the step, with its number of repetitions. Lower
+    /// rules after the main rule are housekeeping, and get only their first sentence.
     std::vector<std::string> sentencesOf(EventId step, const std::vector<StepRule>& rules,
                                          const StepRule* except)
     {
@@ -367,10 +338,11 @@ private:
             const auto more = std::ranges::count_if(rules, [&](const StepRule& other) {
                 return other.row == rule.row && &other != &rule && &other != except;
             });
-            const auto [title, rest] = titleAndRest(ruleTextOf(step, rule));
-            texts.push_back(joined(say(more > 0 ? "{deed} (and {more} similar)." : "{deed}.",
-                                       {{"deed", title}, {"more", std::to_string(more)}}),
-                                   &rule <= main ? rest : ""));
+            const auto [title, rest] = narrationOfRule(step, rule);
+            const auto counted =
+                titleWithSimilar(title, static_cast<std::uint64_t>(more), m_vocabulary);
+            texts.push_back(joinedSentences(sentenceOfTitle(counted, m_vocabulary),
+                                            &rule <= main || !main->outranks(rule) ? rest : ""));
         }
         return texts;
     }
@@ -538,7 +510,8 @@ private:
                 ? "{from} responds to client {to} that it cannot confirm the request."
                 : "{from} sends the result of the request to client {to}.";
         }
-        return fillRuleTemplate(text, m_trace, send, {}, {}, m_vocabulary).text;
+        const auto bound = bindTemplate(text, m_trace, send, {}, {});
+        return proseOf(bound, m_about, m_vocabulary);
     }
 
     [[nodiscard]] std::string lossOf(const trace::Event& drop) const
@@ -643,7 +616,6 @@ private:
     trace::Capabilities m_sees;
     ExplanationText m_made;
     std::set<std::string> m_rootCauses;
-    EventId m_statesOf{};
     describe::Value m_before;
     describe::Value m_after;
 };
@@ -655,9 +627,9 @@ ExplanationText explainStep(const ExplanationContext& source, EventId step)
     return ExplanationBuilder(source).ofStep(step);
 }
 
-ExplanationText summarizeStep(const ExplanationContext& source, EventId step)
+Narration narrationOfTrigger(const ExplanationContext& source, EventId step)
 {
-    return ExplanationBuilder(source).summaryOf(step);
+    return ExplanationBuilder(source).ofTrigger(step);
 }
 
 ExplanationText explainMessage(const ExplanationContext& source, EventId message)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/drawing/vocabulary.h"
+#include "engine/render/algorithm/bound_template.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
 
@@ -70,8 +70,8 @@ struct ExplanationContext
 /// the node sent.
 ExplanationText explainStep(const ExplanationContext&, EventId step);
 
-/// Like explainStep(), but returns only the title and the rule, and is much faster.
-ExplanationText summarizeStep(const ExplanationContext&, EventId step);
+/// Describes a step that follows no rule: its trigger, and its reason or else its first note.
+Narration narrationOfTrigger(const ExplanationContext&, EventId step);
 
 /// Explains a Send or Duplicate: what the message means, whether it arrived, and why it was sent.
 ExplanationText explainMessage(const ExplanationContext&, EventId message);

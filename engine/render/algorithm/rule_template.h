@@ -1,24 +1,23 @@
 #pragma once
 
-#include "engine/render/drawing/vocabulary.h"
+#include "engine/render/algorithm/bound_template.h"
+#include "engine/render/algorithm/step_states.h"
 #include "engine/trace/rule_marks.h"
-#include "engine/trace/trace.h"
 
 #include <string>
 #include <string_view>
 
+/// The templates of a card: RuleCard::told and Pictures::milestones for a step, and
+/// Pictures::meanings for a message. resources/manual/reference/marks.md defines their language.
 namespace lightcone::render {
 
-/// Returns the node's name, or the name that a lesson has given the node.
-std::string displayNameOf(const trace::RunInfo&, NodeId, const Vocabulary&);
+/// Finds the template's first alternative whose values are known and whose guards hold, or else
+/// takes the last alternative.
+BoundTemplate bindTemplate(std::string_view pattern, const trace::Trace&, EventId,
+                           std::span<const node::RuleValue>, StepStates);
 
-/// The state of a node before and after one of its steps. An unknown state is nullptr.
-struct StepStates
-{
-    const describe::Value* before = nullptr;
-    const describe::Value* after = nullptr;
-    const describe::Value* entry = nullptr; ///< the log entry that the step or its round is about
-};
+/// Returns the fields of a node's state that the template may read.
+StateFieldNames fieldsReadBy(std::string_view pattern, const trace::RunInfo&);
 
 struct FilledTemplate
 {
@@ -26,9 +25,8 @@ struct FilledTemplate
     bool isComplete = true; ///< false if the text has "?" for an unknown value
 };
 
-/// Translates a template and fills in its placeholders. The template is RuleCard::told for a step,
-/// or a row of Pictures::meanings for a message.
-FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace&, EventId,
+/// Binds a template and formats it as a label.
+FilledTemplate fillRuleTemplate(std::string_view pattern, const trace::Trace&, EventId,
                                 std::span<const node::RuleValue>, StepStates, const Vocabulary&);
 
 } // namespace lightcone::render

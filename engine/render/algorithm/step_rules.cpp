@@ -6,6 +6,24 @@
 #include <algorithm>
 
 namespace lightcone::render {
+namespace {
+
+/// Returns the row of the rule with that name in the run's mode. `rule` is nullptr if there is
+/// none.
+AlgorithmRow algorithmRowNamed(const trace::RunInfo& about, std::string_view name)
+{
+    const trace::CardEvaluator parameters(about, &about.parameters);
+    for (const auto& group : about.card.pictures.algorithm) {
+        for (const auto& rule : group.rules) {
+            if (rule.name == name && parameters.holds(group.when) && parameters.holds(rule.when)) {
+                return {&group, &rule};
+            }
+        }
+    }
+    return {};
+}
+
+} // namespace
 
 EventId enclosingStep(const trace::Trace& trace, EventId id)
 {
@@ -78,14 +96,14 @@ std::vector<AlgorithmRow> algorithmRowsOf(const trace::RunInfo& about)
 
 std::vector<StepRule> rulesOfStep(const trace::Trace& trace, EventId step)
 {
-    const auto rows = algorithmRowsOf(trace.about());
     std::vector<StepRule> rules;
     for (auto& applied : trace.marks().rules().appliedAt(step)) {
-        const auto found = std::ranges::find_if(rows, [&](const AlgorithmRow& row) {
-            return row.rule != nullptr && row.rule->name == applied.name;
-        });
-        if (found != rows.end()) {
-            rules.push_back({found->rule, std::move(applied.values), !found->group->isFolded});
+        if (const auto [group, row] = algorithmRowNamed(trace.about(), applied.name);
+            row != nullptr) {
+            const auto rank = group->isFolded ? node::Rank::Routine : row->rank;
+            rules.push_back({row, std::move(applied.values), rank,
+                             rank == node::Rank::Decisive ? row->decision : node::Decision::Usual,
+                             !group->isFolded});
         }
     }
     return rules;
@@ -93,11 +111,15 @@ std::vector<StepRule> rulesOfStep(const trace::Trace& trace, EventId step)
 
 const StepRule* mainRuleOf(const std::vector<StepRule>& rules)
 {
+    const auto replaces = [](const StepRule& later, const StepRule& main) {
+        if (main.rank == node::Rank::Decisive) {
+            return later.decision == node::Decision::Loss && main.decision != node::Decision::Loss;
+        }
+        return later.row != main.row && !main.outranks(later);
+    };
     const StepRule* main = nullptr;
     for (const auto& each : rules) {
-        if (main == nullptr || (each.row != main->row && (each.isCore || !main->isCore))) {
-            main = &each;
-        }
+        main = main == nullptr || replaces(each, *main) ? &each : main;
     }
     return main;
 }

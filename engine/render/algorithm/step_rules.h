@@ -5,6 +5,7 @@
 #include "engine/trace/trace.h"
 
 #include <span>
+#include <utility>
 #include <vector>
 
 namespace lightcone::render {
@@ -26,15 +27,22 @@ struct StepRule
 {
     const node::RuleCard* row = nullptr;
     std::vector<node::RuleValue> values{};
-    bool isCore = false;
+    node::Rank rank = node::Rank::Routine; ///< the row's rank, or Routine in a folded group
+    node::Decision decision = node::Decision::Usual; ///< Usual unless the rule is decisive
+    bool isCore = false; ///< false in a folded group
+
+    [[nodiscard]] bool outranks(const StepRule& other) const
+    {
+        return std::pair(rank, isCore) > std::pair(other.rank, other.isCore);
+    }
 };
 
 /// Returns the rules that a step followed, in the order of the code. Marks that the card does not
 /// list are left out.
 std::vector<StepRule> rulesOfStep(const trace::Trace&, EventId step);
 
-/// Returns the rule that names a step: the last core rule, or else the last rule. Returns nullptr
-/// if there are no rules.
+/// Returns the rule that a step's title begins with: its first loss, or its first decisive rule, or
+/// else the last of its highest rules. Returns nullptr if there are no rules.
 const StepRule* mainRuleOf(const std::vector<StepRule>&);
 
 /// A row of the Algorithm board: a rule, or the title of a group if `rule` is nullptr.

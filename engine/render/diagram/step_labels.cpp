@@ -1,11 +1,9 @@
 #include "engine/render/diagram/step_labels.h"
 
-#include "engine/render/algorithm/rule_template.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/timeline/timeline_frame.h"
 #include "engine/trace/logged.h"
-#include "engine/trace/marks.h"
 
 #include <algorithm>
 
@@ -83,48 +81,41 @@ StepLabel roleLabelOf(const trace::Trace& trace, EventId step, const StepContext
         context.isAtRound ? colorOf(now->tone) : roleColor(trace.about(), *now, vocabulary));
 }
 
-/// Returns the last change that is not an overwrite, or nullptr. The changes are sorted by kind, so
-/// a commit is preferred to an append.
-const LogChange* mainChangeOf(std::span<const LogChange> changes)
+StepLabel milestoneLabelOf(const trace::Trace& trace, EventId step,
+                           std::span<const Milestone> milestones,
+                           std::span<const LogChange> changes, const Vocabulary& vocabulary)
 {
-    const LogChange* main = nullptr;
-    for (const auto& change : changes) {
-        main = change.kind != LogChange::Kind::Overwritten ? &change : main;
-    }
-    return main;
-}
-
-StepLabel milestoneOf(const trace::Trace& trace, EventId step, const StepContext& context,
-                      const Vocabulary& vocabulary)
-{
-    const auto& about = trace.about();
-    const auto& rows = about.card.pictures.milestones;
-    const auto applied =
-        rows.empty() ? std::vector<trace::AppliedRule>() : trace.marks().rules().appliedAt(step);
-    const auto* change = mainChangeOf(context.logChanges);
-    for (const auto& row : rows) {
-        const auto rule = std::find_if(applied.rbegin(), applied.rend(),
-                                       [&](const auto& each) { return each.name == row.name; });
-        if (rule == applied.rend()
-            || !trace::CardEvaluator(about, &about.parameters).holds(row.when)) {
+    StepLabel label;
+    const auto add = [&](std::string text, bool isStruck) {
+        label.texts.push_back(
+            {.text = std::move(text),
+             .hitTarget = {HitTarget::Kind::Event, step, trace[step].node, trace[step].peer},
+             .kind = StepText::Kind::Quote,
+             .isStruck = isStruck});
+    };
+    for (const auto& milestone : milestones) {
+        const auto text = labelTextOf(milestone.text, trace.about(), vocabulary);
+        if (text.empty() || std::ranges::contains(label.texts, text, &StepText::text)) {
             continue;
         }
-        auto filled =
-            fillRuleTemplate(row.words, trace, step, rule->values,
-                             {.entry = change != nullptr ? &change->entry : nullptr}, vocabulary);
-        if (filled.isComplete) {
-            const auto color = row.voice == node::Voice::Refusal ? ColorRole::Bad
-                : row.voice == node::Voice::Consent              ? std::optional(ColorRole::Good)
-                                                                 : std::nullopt;
-            const auto named = colorNamedBy(filled.text);
-            auto label = plainLabel(trace, step, std::move(filled.text), named ? named : color);
-            for (auto& text : label.texts) {
-                text.kind = StepText::Kind::Quote;
-            }
-            return label;
+        const bool isLoss = milestone.rule.decision == node::Decision::Loss;
+        if (!label.texts.empty()) {
+            label.texts.back().text += ",";
+        } else if (const auto named = colorNamedBy(text); named && !isLoss) {
+            label.color = named;
+        } else if (isLoss || milestone.voice == node::Voice::Refusal) {
+            label.color = ColorRole::Bad;
+        } else if (milestone.voice == node::Voice::Consent) {
+            label.color = ColorRole::Good;
+        }
+        add(text, false);
+        // A milestone without values does not say what is lost.
+        if (isLoss && milestone.text.values.empty() && !changes.empty()
+            && changes.front().kind == LogChange::Kind::Overwritten) {
+            add(valueDisplayText(changes.front().entry, trace.about(), vocabulary), true);
         }
     }
-    return {};
+    return label;
 }
 
 /// Builds a step's label from its log changes. The entry's index is not shown, because on the
@@ -202,13 +193,26 @@ std::string lineOf(const trace::Trace& trace, EventId id)
 StepLabel labelOfStep(const trace::Trace& trace, EventId step, const StepContext& context,
                       const Vocabulary& vocabulary)
 {
-    const bool hasDetails = stagingOf(vocabulary) == Staging{} && !context.isBackground;
-    auto label = hasDetails ? milestoneOf(trace, step, context, vocabulary) : StepLabel{};
-    if (label.texts.empty()) {
-        label = roleLabelOf(trace, step, context, vocabulary);
+    const bool isStaged = stagingOf(vocabulary) != Staging{};
+    const auto* known = context.changes != nullptr ? context.changes->find(step) : nullptr;
+    const auto changes = known != nullptr ? std::span(known->log) : context.logChanges;
+    auto milestones = isStaged                  ? std::vector<Milestone>()
+        : known != nullptr && known->milestones ? *known->milestones
+                                                : milestonesOf(trace, step, {});
+    std::erase_if(milestones, [&](const Milestone& each) {
+        return context.isBackground && each.rule.decision == node::Decision::Usual;
+    });
+    auto label = roleLabelOf(trace, step, context, vocabulary);
+    auto ofRules = milestoneLabelOf(trace, step, milestones, changes, vocabulary);
+    if (!ofRules.texts.empty() && milestones.front().isMain) {
+        ofRules.color = ofRules.color ? ofRules.color : label.color;
+        return ofRules;
     }
-    if (label.texts.empty() && hasDetails) {
-        label = logLabelOf(trace, step, context.logChanges, vocabulary);
+    if (label.texts.empty() && !isStaged && !context.isBackground) {
+        label = logLabelOf(trace, step, changes, vocabulary);
+    }
+    if (label.texts.empty()) {
+        label = std::move(ofRules);
     }
     if (label.texts.empty() && !context.isBackground && !context.isLateReply) {
         label = reasonLabelOf(trace, step, vocabulary);

@@ -22,13 +22,16 @@ struct StepLabel
 struct StepContext
 {
     std::span<const LogChange> logChanges{};
-    bool isBackground = false; ///< true under load, where only a new epoch is notable
+    bool isBackground =
+        false; ///< true under load, where only a new epoch or an unusual decision is named
     bool isLateReply = false; ///< true if a faint arrow says enough
     bool isAtRound = false; ///< true if a round's title names the epoch
+    const LogChangeCache* changes = nullptr; ///< nullptr if the states are unknown
 };
 
-/// Returns the first of these that the step has: a milestone of the card, a new role, a change of
-/// the log, or a reason to refuse or ignore a message. A staged lesson gets only roles and reasons.
+/// Returns the first of these that the step has: the milestones of the rules that name it, a new
+/// role, a change of the log, another rule's milestone, or a reason to refuse or ignore a message.
+/// A staged lesson gets only roles and reasons.
 StepLabel labelOfStep(const trace::Trace&, EventId step, const StepContext&, const Vocabulary&);
 
 /// Returns what an imported log says of the event: a new role, or else the line itself.

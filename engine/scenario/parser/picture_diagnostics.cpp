@@ -178,8 +178,8 @@ private:
     }
 
     /// Returns the shapes at which a path can end. The result is empty if the path is invalid or
-    /// does not lead to a known shape.
-    Shapes follow(const std::string& path, Shapes shapes)
+    /// does not lead to a known shape. If `mapsLists`, a list also has the fields of its elements.
+    Shapes follow(const std::string& path, Shapes shapes, bool mapsLists = false)
     {
         auto steps = partsBetween(path, ".");
         if (steps.size() > 1 && steps.front() == "parameters") {
@@ -192,6 +192,11 @@ private:
         for (const auto& step : steps) {
             Shapes next;
             bool counts = false;
+            for (const auto* shape : mapsLists ? shapes : Shapes()) {
+                if (shape->kind == ShapeKind::List || shape->kind == ShapeKind::Set) {
+                    addWithHeld(shape->of.get(), shapes);
+                }
+            }
             for (const auto* shape : shapes) {
                 const bool isRow = shape->kind == ShapeKind::List || shape->kind == ShapeKind::Set;
                 const bool isPlace = step == "last" || step == "*" || ascii::isDigit(step[0]);
@@ -292,15 +297,30 @@ private:
     {
         for (auto open = reported.find('{'); open != std::string::npos;
              open = reported.find('{', open + 1)) {
-            const auto path = reported.substr(open + 1, reported.find('}', open) - open - 1);
-            const auto root = path.substr(0, path.find('.'));
-            if (!std::ranges::contains(places, root)) {
-                unknown("place", root, places);
-            } else if (root == "parameters") {
-                checkParameters(path);
-            } else if (root != path) {
-                follow(path.substr(root.size() + 1), root == "message" ? m_all : m_state);
+            auto path = std::string_view(reported).substr(open + 1);
+            path = path.substr(0, path.find('}'));
+            checkTemplatePath(path.substr(std::min(path.find_first_not_of("?!="), path.size())),
+                              places);
+            for (auto at = path.find('['); at != std::string::npos; at = path.find('[', at + 1)) {
+                checkTemplatePath(path.substr(at + 1), places);
             }
+        }
+    }
+
+    /// Checks the path at the start of the text, up to its first index or its comparison.
+    void checkTemplatePath(std::string_view text, const std::vector<std::string>& places)
+    {
+        const std::string path(
+            text.substr(0, std::min(text.find_first_of("[]!="), text.find(".keys"))));
+        const auto root = path.substr(0, path.find('.'));
+        const bool isOfState = root == "before" || root == "after";
+        if (!std::ranges::contains(places, root)) {
+            unknown("place", root, places);
+        } else if (root == "parameters") {
+            checkParameters(path);
+        } else if (root != path
+                   && (isOfState || root == "message" || root == "write" || root == "sent")) {
+            follow(path.substr(root.size() + 1), isOfState ? m_state : m_all, true);
         }
     }
 
@@ -314,9 +334,10 @@ private:
         for (const auto& rule : group.rules) {
             m_where = "the rule '" + rule.name + "'";
             checkParameters(rule.when);
-            checkPlaceholders(
-                rule.told,
-                {"node", "from", "1", "2", "3", "message", "before", "after", "parameters"});
+            checkPlaceholders(rule.told,
+                              {"node", "from", "1", "2", "3", "message", "before", "after",
+                               "parameters", "write", "sent", "entry", "discarded", "appended",
+                               "committed", "step"});
             for (const auto& mistake : rule.mistakes) {
                 if (!std::ranges::contains(mistakes, mistake)) {
                     unknown("mistake", mistake, mistakes);

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/rounds/round_messages.h"
 #include "engine/describe/utf8.h"
-#include "engine/render/algorithm/rule_template.h"
+#include "engine/render/algorithm/step_facts.h"
 #include "engine/render/diagram/round_labels.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/sentence.h"
@@ -17,8 +17,6 @@
 
 namespace lightcone::session {
 namespace {
-
-using ExplanationSection = render::ExplanationText::Section;
 
 /// Returns the title of an event that is not a node's step.
 std::string titleOfEvent(const trace::Trace& trace, EventId id,
@@ -175,66 +173,70 @@ void addItems(PreviewSummary& summary, std::string_view pattern, std::vector<std
     }
 }
 
-/// Returns true if a state change matters to the protocol. Fields with the Detail facet are only
-/// bookkeeping, and so are the parts of a structure without a facet, such as retry counters.
-bool isOfProtocol(const describe::Value& state, const render::ExplanationText::Line& change)
+/// Returns the last crash or response among the events, or none.
+EventId crashOrResponseIn(const trace::Trace& trace, EventId first, EventId last)
 {
-    const auto name = change.head.substr(0, change.head.find('.'));
-    return std::ranges::any_of(state.shape()->fields, [&](const auto& field) {
-        return field.name == name && field.facet != describe::Facet::Detail
-            && (field.facet != describe::Facet::None || change.part == ExplanationSection::Changed);
+    EventId found;
+    trace::forEach(trace, first, last, [&](EventId id, const trace::Event& event) {
+        found = event.kind == trace::Kind::Crash || event.kind == trace::Kind::Reply ? id : found;
     });
+    return found;
 }
 
-void addStepDetails(PreviewSummary& summary, const render::ExplanationContext& context,
-                    EventId step, const render::ExplanationText& text)
+struct NamedEvents
 {
-    const auto reason = std::ranges::find(text.lines, ExplanationSection::Summary,
-                                          &render::ExplanationText::Line::part);
-    if (reason != text.lines.end() && !reason->text.empty()) {
-        summary.details.push_back(reason->text);
+    StepHeadline headline{};
+    std::string rest{}; ///< the sentences after the title
+};
+
+/// Names the events by their decisive facts, or else by a crash or a response, or else by their
+/// highest rule. `otherwise` names them if they have none of these, or only routine.
+NamedEvents nameEvents(const render::ExplanationContext& context, EventId first, EventId last,
+                       EventId otherwise)
+{
+    const auto& trace = context.trace;
+    const auto facts = render::mainFactsBetween(trace, first, last, context.vocabulary);
+    const auto rank = facts.empty() ? node::Rank::Routine : facts.front().rule.rank;
+    const auto outer =
+        rank != node::Rank::Decisive ? crashOrResponseIn(trace, first, last) : EventId{};
+    if (outer || facts.empty()
+        || (rank == node::Rank::Routine && !trace::isStep(trace[otherwise]))) {
+        const auto event = outer ? outer : otherwise;
+        auto [title, rest] = trace::isStep(trace[event])
+            ? render::narrationOfTrigger(context, event)
+            : render::Narration{titleOfEvent(trace, event, context.vocabulary)};
+        return {{event, std::move(title)}, std::move(rest)};
     }
-    const auto cluster = context.states->at(step);
-    const auto* node = cluster.node(context.trace[step].node);
-    std::vector<std::string> changes;
-    for (const auto& line : text.lines) {
-        const bool isChange =
-            line.part == ExplanationSection::Changed || line.part == ExplanationSection::Structures;
-        if (isChange && !line.text.empty() && node != nullptr && node->state.exists()
-            && isOfProtocol(node->state, line)) {
-            changes.push_back(line.head + " " + line.text);
-        }
+    auto [title, rest] = render::narrationOfFacts(trace, context.states, facts, context.vocabulary);
+    NamedEvents named{{facts.front().event, std::move(title)}, std::move(rest)};
+    const auto withRule =
+        std::ranges::find_if(facts, [](const auto& fact) { return fact.rule.row != nullptr; });
+    if (withRule != facts.end()) {
+        named.headline.rule = withRule->rule.row->name;
+        named.headline.ruleText = context.vocabulary.translate(withRule->rule.row->text);
     }
-    addItems(summary, "Changes: {1}", std::move(changes), context.vocabulary);
+    return named;
 }
 
 } // namespace
 
 StepHeadline headlineOfStep(const render::ExplanationContext& context, EventId step)
 {
-    if (!trace::isStep(context.trace[step])) {
-        return {step};
-    }
-    const auto text = summarizeStep(context, step);
-    const auto rule = std::ranges::find(text.lines, ExplanationSection::Rule,
-                                        &render::ExplanationText::Line::part);
-    return rule != text.lines.end() ? StepHeadline{step, text.title, rule->rule, rule->head}
-                                    : StepHeadline{step, text.title};
+    return trace::isStep(context.trace[step]) ? nameEvents(context, step, step, step).headline
+                                              : StepHeadline{step};
 }
 
-StepHeadline latestHeadline(const render::ExplanationContext& context)
+StepHeadline latestHeadline(const render::ExplanationContext& context, EventId first)
 {
     const auto& trace = context.trace;
     const auto event = latestNotableEvent(trace, context.last);
     if (!event) {
         return {};
     }
-    auto headline = headlineOfStep(context, event);
-    if (!trace::isStep(trace[event])) {
-        headline.title = titleOfEvent(trace, event, context.vocabulary);
-    }
-    const auto violations = violationsIn(trace, headline.event, context.last,
-                                         "This violates “{1}”.", context.vocabulary);
+    first = first ? std::min(first, event) : event;
+    auto headline = nameEvents(context, first, context.last, event).headline;
+    const auto violations =
+        violationsIn(trace, first, context.last, "This violates “{1}”.", context.vocabulary);
     headline.violation = violations.empty() ? std::string() : violations.front();
     headline.openRound = openRoundAt(trace, context.last, context.vocabulary);
     if (headline.openRound.empty()) {
@@ -282,31 +284,22 @@ PreviewSummary summaryOf(const Preview& preview, const render::Vocabulary& vocab
 {
     const auto& trace = *preview.trace;
     const EventId last(trace.size());
-    std::vector<EventId> steps;
-    EventId notable; // the event that describes the outcome if no node takes a step
-    trace::forEach(trace, preview.first, last, [&](EventId id, const trace::Event& event) {
-        if (trace::isStep(event)) {
-            steps.push_back(id);
-        } else if (event.kind != trace::Kind::Act
-                   && (!notable || event.kind == trace::Kind::Reply)) {
-            notable = id;
+    const render::ExplanationContext context{trace, preview.states.get(), last, vocabulary};
+    // The title is the one that the choice will have. A sync alone has no title of its own there.
+    auto notable = latestNotableEvent(trace, last);
+    if (notable < preview.first || trace[notable].kind == trace::Kind::Act) {
+        notable = preview.first;
+        while (notable <= last && trace[notable].kind == trace::Kind::Act) {
+            ++notable.value;
         }
-    });
+    }
     PreviewSummary summary{.violations = violationsIn(trace, preview.first, last,
                                                       "This would violate “{1}”.", vocabulary)};
-    std::string title;
-    if (!steps.empty()) {
-        const render::ExplanationContext context{trace, preview.states.get(), last, vocabulary};
-        const auto text = explainStep(context, steps.front());
-        title = text.title;
-        if (steps.size() == 1) {
-            addStepDetails(summary, context, steps.front(), text);
-        } else {
-            summary.details.push_back(vocabulary.counted(
-                steps.size() - 1, "1 further step follows.", "{} further steps follow."));
-        }
-    } else if (notable) {
-        title = titleOfEvent(trace, notable, vocabulary);
+    const auto [headline, rest] =
+        notable <= last ? nameEvents(context, preview.first, last, notable) : NamedEvents();
+    const auto& title = headline.title;
+    if (!rest.empty()) {
+        summary.details.push_back(rest);
     }
     summary.outcome = title.empty()
         ? vocabulary.translate("Then: only time passes")

@@ -14,7 +14,7 @@ namespace lightcone::session {
 struct StepHeadline
 {
     EventId event{};
-    std::string title{}; ///< "n2 votes for n3 in term 2"
+    std::string title{}; ///< "n2 votes for n3 in term 2"; two sentences for two decisive facts
     std::string rule{}; ///< the name of the rule that a step followed; empty if there is none
     std::string ruleText{};
     std::string violation{}; ///< a sentence, if the step has violated an invariant
@@ -27,7 +27,8 @@ StepHeadline headlineOfStep(const render::ExplanationContext&, EventId);
 
 /// Returns the headline of the newest event up to the context's last event that a user would call
 /// a step: a node's step, a client's request or its outcome, the loss of a message, or a fault.
-StepHeadline latestHeadline(const render::ExplanationContext&);
+/// If `first` is set, the events from there on are one choice, which its most important fact names.
+StepHeadline latestHeadline(const render::ExplanationContext&, EventId first = {});
 
 /// Returns a line such as "n1 → n2, n3: Commit" for each sender and label among the events.
 std::vector<std::string> sentMessagesOf(const trace::Trace&, EventId first, EventId last,
@@ -38,7 +39,7 @@ struct PreviewSummary
 {
     std::string outcome{}; ///< "Then: n2 votes for n3 in term 2"
     std::vector<std::string> violations{}; ///< a sentence for each invariant that would be violated
-    std::vector<std::string> details{}; ///< the reason, the changed fields and the sent messages
+    std::vector<std::string> details{}; ///< the further sentences, and the sent messages
     friend bool operator==(const PreviewSummary&, const PreviewSummary&) = default;
 };
 

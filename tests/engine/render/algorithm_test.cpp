@@ -107,7 +107,7 @@ TEST_F(ThreeTransfers, AStepTellsItsRuleTriggerChangesAndEffects)
 {
     const auto account =
         explainStep(run.source(), found("applies == votesYes and node == p1")->at(0));
-    EXPECT_EQ(account.title, "p1 votes yes on transaction 1");
+    EXPECT_THAT(account.title, testing::StartsWith("p1 votes yes on transaction 1"));
     EXPECT_THAT(shownText(account, Part::Rule), HasSubstr("vote yes"));
     EXPECT_THAT(shownText(account, Part::Trigger), HasSubstr("tm1 asks whether p1"));
     EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("phase working → in"));
@@ -121,7 +121,7 @@ TEST_F(ThreeTransfers, ANodeLeadsToItsUnusualStepAndThatToTheCrash)
     const auto account = explainNode(run.source(), own->id, own->lastStep, run.state.event);
     const auto line = std::ranges::find(account.lines, step, &ExplanationText::Line::event);
     ASSERT_NE(line, account.lines.end());
-    EXPECT_EQ(line->head, "tm1 aborts transaction 3");
+    EXPECT_THAT(line->head, testing::StartsWith("tm1 aborts transaction 3, because p2"));
     EXPECT_THAT(line->text, HasSubstr("p2"));
     EXPECT_THAT(shownText(explainStep(run.source(), step), Part::Trigger), HasSubstr("p2 crashed"));
 }
@@ -215,7 +215,7 @@ TEST_F(AccountOfFaults, AMonitorNamesWhomItDropsAndTheCut)
 {
     const RuledRun cut{"cluster replication\nrun 1s\ncut n1 n2\nrequest put x 1\nrun 2s\n"};
     const auto account = explainStep(cut.source(), cut.use("removesMember"));
-    EXPECT_EQ(account.title, "monitor removes n2 from the view");
+    EXPECT_THAT(account.title, testing::StartsWith("monitor removes n2 from "));
     EXPECT_THAT(shownText(account, Part::Summary), HasSubstr(" cut"));
     EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("members [n1, n2, n3] → [n1, n3]"));
 }

@@ -208,10 +208,10 @@ private:
         const auto rules =
             step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
-            const auto reported =
-                fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_vocabulary);
-            if (reported.isComplete && !reported.text.empty()) {
-                part.links.push_back({reported.text, step});
+            const auto sentence =
+                render::bindTemplate(rule->row->told, m_trace, step, rule->values, {});
+            if (sentence.isComplete && !sentence.pattern.empty()) {
+                part.links.push_back({proseOf(sentence, m_about, m_vocabulary), step});
                 part.text =
                     isOnlyCause ? formatPattern("The node refused it by this rule:") : part.text;
             }

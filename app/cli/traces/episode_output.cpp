@@ -61,6 +61,27 @@ std::string episodeText(const explain::episodes::Episode& episode, const trace::
     return text;
 }
 
+std::string decisiveStepText(const explain::episodes::DecisiveStep& step,
+                             const trace::RunInfo& about)
+{
+    const auto when = explain::episodes::instantText(step.at, about);
+    return fmt::format("{:>9}  {}\n", when.empty() ? fmt::format("#{}", step.event.value) : when,
+                       describe::printableLine(explain::episodes::textOf(step, about, {})));
+}
+
+boost::json::object decisiveStepJson(const explain::episodes::DecisiveStep& step,
+                                     const trace::RunInfo& about)
+{
+    return {{"name", step.name},
+            {"decision", explain::episodes::decisionNameOf(step.decision)},
+            {"text", explain::episodes::textOf(step, about, {})},
+            {"node", about.nameOf(step.node)},
+            {"event", step.event.value},
+            {"from", step.at.time_since_epoch().count()},
+            {"to", step.lastAt.time_since_epoch().count()},
+            {"count", step.count}};
+}
+
 boost::json::object episodeJson(const explain::episodes::Episode& episode,
                                 const trace::RunInfo& about)
 {

@@ -17,4 +17,8 @@ std::string episodeText(const explain::episodes::Episode&, const trace::RunInfo&
 boost::json::object episodeJson(const explain::episodes::Episode&, const trace::RunInfo&);
 boost::json::object currentStateJson(const explain::episodes::EpisodeLog&, const trace::RunInfo&);
 
+/// Returns the dated line of a decisive step, with its line break.
+std::string decisiveStepText(const explain::episodes::DecisiveStep&, const trace::RunInfo&);
+boost::json::object decisiveStepJson(const explain::episodes::DecisiveStep&, const trace::RunInfo&);
+
 } // namespace lightcone::cli

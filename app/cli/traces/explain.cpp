@@ -14,6 +14,7 @@
 #include "engine/explain/episodes/episode_finder.h"
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/request/request_explanation.h"
+#include "engine/explain/incidents/outline_steps.h"
 #include "engine/session/runner/runner.h"
 #include "engine/trace/capabilities.h"
 
@@ -32,17 +33,30 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog,
                      const explain::incidents::RunOutline& outline, const CostTableLookup& tableOf,
                      const trace::RunInfo& about, bool isUnfolded)
 {
-    bool needsGap = false;
-    for (const auto& entry : outline.entries) {
-        const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
-        if (std::exchange(needsGap, incident != nullptr)
-            || (incident != nullptr && &entry != outline.entries.data())) {
-            std::cout << '\n';
+    const auto steps =
+        explain::incidents::stepsAroundEntries(outline.entries, episodeLog.decisions);
+    bool isFirst = true;
+    bool followsIncident = false;
+    const auto print = [&](const std::string& text, bool isIncident) {
+        const bool needsGap = std::exchange(followsIncident, isIncident) || isIncident;
+        std::cout << (!std::exchange(isFirst, false) && needsGap ? "\n" : "") << text << std::flush;
+    };
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        for (const auto* step : steps[i]) {
+            print(decisiveStepText(*step, about), false);
         }
-        std::cout << (incident != nullptr
-                          ? incidentText(*incident, tableOf(*incident), about, isUnfolded)
-                          : episodeText(std::get<explain::episodes::Episode>(entry), about))
-                  << std::flush;
+        if (i == outline.entries.size()) {
+            break;
+        }
+        const auto* incident = std::get_if<explain::incidents::Incident>(&outline.entries[i]);
+        print(incident != nullptr
+                  ? incidentText(*incident, tableOf(*incident), about, isUnfolded)
+                  : episodeText(std::get<explain::episodes::Episode>(outline.entries[i]), about),
+              incident != nullptr);
+    }
+    if (episodeLog.decisions.omitted > 0) {
+        std::cout << fmt::format("\n{} --from and --to select a part of the run.\n",
+                                 explain::episodes::omissionTextOf(episodeLog.decisions, {}));
     }
     const auto present = explain::episodes::formatClusterStatus(episodeLog, about, {});
     if (!present.empty()) {
@@ -82,6 +96,10 @@ boost::json::object episodeLogJson(const std::string& file,
     for (const auto& stall : episodeLog.stalls) {
         stalls.emplace_back(stallJson(stall, about));
     }
+    boost::json::array decisions;
+    for (const auto& step : episodeLog.decisions.listed) {
+        decisions.emplace_back(decisiveStepJson(step, about));
+    }
     return {{"file", file},
             {"protocol", about.card.id},
             {"events", episodeLog.last.value},
@@ -90,6 +108,8 @@ boost::json::object episodeLogJson(const std::string& file,
             {"episodes", std::move(all)},
             {"outages", std::move(outages)},
             {"stalls", std::move(stalls)},
+            {"decisions", std::move(decisions)},
+            {"omittedDecisions", episodeLog.decisions.omitted},
             {"present", currentStateJson(episodeLog, about)}};
 }
 
@@ -268,6 +288,7 @@ int explain(const Arguments& arguments)
     auto story = finder.episodeLog(now);
     auto outline = explain::incidents::outlineOf(finder, story);
     keepWhatTouches(range, story, outline);
+    story.decisions = finder.decisiveStepsBetween(range.from, range.to);
     const auto tableOf = [&](const explain::incidents::Incident& incident) {
         return hasCostTable(incident) && !given.has("no-reruns")
             ? std::optional(costTableOf(session::RunPrefix::from(recording), incident))

@@ -57,6 +57,10 @@ public:
     [[nodiscard]] std::shared_ptr<const FaultList> faultList() const;
     [[nodiscard]] const DisruptionLog& disruptions() const { return m_disruptions; }
     [[nodiscard]] std::uint64_t staleReads() const { return m_staleCount; }
+    [[nodiscard]] const std::vector<RegressedRead>& regressedReads() const
+    {
+        return m_stale.regressedReads();
+    }
 
     /// Returns true if the protocol marks what its nodes wait for.
     [[nodiscard]] bool hasMarks() const { return !m_trace->about().card.pictures.waits.empty(); }

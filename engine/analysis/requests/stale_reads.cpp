@@ -3,6 +3,8 @@
 #include "engine/analysis/history/trace_history.h"
 #include "engine/trace/card_evaluator.h"
 
+#include <algorithm>
+
 namespace lightcone::analysis::requests {
 namespace {
 
@@ -45,10 +47,12 @@ void StaleReadDetector::begin(const Request& request)
     PendingOperation running{hashOfText(0xcbf29ce484222325, key)};
     if (writes) {
         running.written = hashOfText(running.key, body.find(type == "Cas" ? "desired" : "value"));
-        ++m_values[*running.written].undecided;
-    } else if (const auto known = m_keys.find(running.key);
-               type.starts_with("Get") && known != m_keys.end()) {
-        running.before = known->second;
+        auto& known = m_values[*running.written];
+        known.begun = known.begun ? known.begun : request.begin;
+        ++known.undecided;
+    } else if (type.starts_with("Get")) {
+        const auto known = m_keys.find(running.key);
+        running.before = known != m_keys.end() ? known->second : KeyReplacements();
     } else {
         return;
     }
@@ -77,23 +81,44 @@ std::optional<StaleReadDetector::MissedWrite> StaleReadDetector::end(const Reque
             writes.ended = request.end;
         }
         if (outcome == "done" && (siblings == nullptr || running.written != running.key)) {
-            auto& newest = m_keys[running.key];
+            auto& newest = m_keys[running.key].write;
             newest =
-                request.begin > newest.begun ? NewestWrite{request.begin, request.number} : newest;
+                request.begin > newest.begun ? Replacement{request.begin, request.number} : newest;
         }
         return std::nullopt;
     }
     if ((outcome != "found" && outcome != "notFound") || trace::elementsOf(siblings).size() > 1) {
         return std::nullopt;
     }
-    const auto writes = m_values.find(hashOfText(running.key, reply.find("value")));
+    return endRead(request, running, reply.find("value"), outcome == "found");
+}
+
+std::optional<StaleReadDetector::MissedWrite>
+StaleReadDetector::endRead(const Request& request, const PendingOperation& running,
+                           const describe::Value* value, bool isFound)
+{
+    const auto writes = m_values.find(hashOfText(running.key, value));
     // A key starts without a value, so "not found" can be stale even if nothing was deleted. Any
     // other value without a known write is not known to be old.
-    const bool isReplaced = writes == m_values.end()
-        ? outcome == "notFound"
-        : writes->second.undecided == 0 && writes->second.ended <= running.before.begun;
-    const MissedWrite miss{running.before.number, m_coverage.isCompleteSince(running.before.begun)};
-    return isReplaced ? std::optional(miss) : std::nullopt;
+    const auto isReplacedBy = [&](const Replacement& newer) {
+        return newer.begun
+            && (writes == m_values.end()
+                    ? !isFound
+                    : writes->second.undecided == 0 && writes->second.ended <= newer.begun);
+    };
+    const auto& [write, read] = running.before;
+    if (isReplacedBy(read) && m_coverage.isCompleteSince(read.begun)) {
+        m_regressed.push_back({read.number, request.number});
+    }
+    // A value can have several writes, so only the first one dates it. "Not found" has no date.
+    if (isFound && writes != m_values.end()) {
+        auto& newest = m_keys[running.key].read;
+        const auto begun = std::min(writes->second.begun, request.begin);
+        newest = begun > newest.begun ? Replacement{begun, request.number} : newest;
+    }
+    return isReplacedBy(write)
+        ? std::optional(MissedWrite{write.number, m_coverage.isCompleteSince(write.begun)})
+        : std::nullopt;
 }
 
 } // namespace lightcone::analysis::requests

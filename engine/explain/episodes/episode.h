@@ -5,6 +5,7 @@
 #include "engine/analysis/stalls/stall.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/explain/episodes/decisive_step.h"
 #include "engine/explain/episodes/logged_episode.h"
 #include "engine/trace/symptom.h"
 
@@ -309,6 +310,7 @@ struct EpisodeLog
     std::map<EventId, KeyShare> keysAtFaults{};
 
     std::vector<analysis::stalls::Stall> stalls{}; ///< sorted by their starts
+    DecisiveSteps decisions{};
 
     // For the overview.
     std::vector<Episode> nodeStates{}; ///< the latest state episodes of single nodes, not folded

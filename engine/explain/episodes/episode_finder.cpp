@@ -4,6 +4,7 @@
 #include "engine/analysis/stalls/stall_tracker.h"
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/composition.h"
+#include "engine/explain/episodes/decision_tracker.h"
 #include "engine/explain/episodes/elections.h"
 #include "engine/explain/episodes/faults.h"
 #include "engine/explain/episodes/lost_writes.h"
@@ -81,6 +82,7 @@ public:
         , m_replicas(m_cluster, m_findings)
         , m_rows(m_cluster, m_findings,
                  [this](Episode change) { m_faults.addProtocolEpisode(std::move(change)); })
+        , m_decisions(m_analysis)
     {
     }
 
@@ -106,6 +108,12 @@ public:
             });
         }
         read(last);
+        m_decisions.collectUpTo(size);
+    }
+
+    [[nodiscard]] DecisiveSteps decisiveStepsBetween(Instant from, Instant to) const
+    {
+        return m_decisions.stepsBetween(from, to, states.get());
     }
 
     [[nodiscard]] EpisodeLog episodeLog(Instant now) const
@@ -158,6 +166,7 @@ public:
         m_service.updateEpisodeLog(now, log);
         log.stalls = m_stalls.stallsAt(now, stallsShownBy(spells, m_cluster.stalls().rows()));
         log.nodeStates = std::move(spells);
+        log.decisions = decisiveStepsBetween(Instant::min(), Instant::max());
         m_symptoms.updateStatus(log.status);
         return log;
     }
@@ -345,6 +354,7 @@ private:
         }
         m_faults.handleEvent(id, event);
         const auto* request = m_analysis.observe(id, event);
+        m_decisions.handleEvent(id, event);
         m_cluster.handleEvent(id, event);
         if (request != nullptr && request->end == id) {
             m_stalls.observeEnd(*request);
@@ -465,6 +475,7 @@ private:
     SymptomTracker m_symptoms;
     ReplicaTracker m_replicas;
     CardEpisodeTracker m_rows;
+    DecisionTracker m_decisions;
     StateSampler m_sampling;
     std::vector<Episode> m_inherited;
     std::uint64_t m_lane = 0; ///< the index of the next lane change to read
@@ -521,6 +532,11 @@ const analysis::requests::RequestAnalysis& EpisodeFinder::requestAnalysis() cons
 EpisodeLog EpisodeFinder::episodeLog(Instant now) const
 {
     return m_trackers->episodeLog(now);
+}
+
+DecisiveSteps EpisodeFinder::decisiveStepsBetween(Instant from, Instant to) const
+{
+    return m_trackers->decisiveStepsBetween(from, to);
 }
 
 std::shared_ptr<const RequestExplanation> EpisodeFinder::explainRequest(const RequestSelector& pick,

@@ -49,6 +49,10 @@ public:
     /// Returns the episodes as of `now`, which may be later than the latest event.
     [[nodiscard]] EpisodeLog episodeLog(Instant now) const;
 
+    /// Like EpisodeLog::decisions, for a part of the run. A long run can have more steps than the
+    /// episode log lists.
+    [[nodiscard]] DecisiveSteps decisiveStepsBetween(Instant from, Instant to) const;
+
     /// Returns nullptr if no request matches the selector.
     [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestSelector&,
                                                                            Instant now) const;

@@ -6,8 +6,8 @@
 namespace lightcone::explain::episodes {
 
 /// Adds the episode log's data to the overview options: stalls, outages, slow and stale responses,
-/// and the faults and states that only a protocol's card declares. Labels use the options'
-/// vocabulary.
+/// decisive steps, and the faults and states that only a protocol's card declares. Labels use the
+/// options' vocabulary.
 void showInOverview(const EpisodeLog&, const trace::RunInfo&, render::OverviewOptions&);
 
 } // namespace lightcone::explain::episodes

@@ -31,6 +31,21 @@ TEST_F(ExplainTest, TellsTheEpisodesOfAScenarioAndOfItsRecording)
     EXPECT_EQ(cli("explain --all " + at("a.lightcone")).out, reported.out);
 }
 
+TEST_F(ExplainTest, TellsTheDecisiveStepsOfARunWithoutALoad)
+{
+    const std::string file = LIGHTCONE_SOURCE_DIR "/tests/data/steps/read_goes_back.scenario";
+    const auto json = boost::json::parse(cli("explain --json --no-reruns " + file).out);
+    const auto& step = json.at("decisions").as_array().back();
+    EXPECT_EQ(step.at("name"), "readGoesBack");
+    EXPECT_EQ(step.at("decision"), "unusual");
+    EXPECT_EQ(step.at("node"), "n3");
+    const std::string text(step.at("text").as_string());
+    EXPECT_THAT(cli("explain --no-reruns " + file).out, testing::HasSubstr("0.5 s  " + text));
+    EXPECT_THAT(cli("explain --no-reruns --to 400ms " + file).out,
+                testing::Not(testing::HasSubstr(text)));
+    EXPECT_THAT(cli("check " + file).out, testing::StartsWith("not linearizable"));
+}
+
 TEST_F(ExplainTest, TellsOneRequestOfAScenarioAndOfItsRecording)
 {
     const auto wrong = cli("explain --request nobody " + at("crash.scenario"));

@@ -89,6 +89,17 @@ TEST_F(WhatHappened, TellsAFaultWithWhatFollowed)
     EXPECT_TRUE(nowHas("Clients are served. n1 is down."));
 }
 
+TEST_F(WhatHappened, ListsTheDecisiveStepsAndAClickGoesToOne)
+{
+    perform("cluster raft\nrun 1s\nrequest put x 7\nrun 10s\n");
+    ASSERT_TRUE(waitUntil([&] { return list().decisionTexts().join(u' ').contains(u"x=7"); }));
+    const auto labels = list().findChildren<QLabel*>();
+    const auto line = std::ranges::find(labels, list().decisionTexts().back(), &QLabel::text);
+    ASSERT_NE(line, labels.end());
+    QTest::mouseClick(*line, Qt::LeftButton);
+    EXPECT_EQ(run().cursor().event(), run().episodeLog()->decisions.listed.back().event);
+}
+
 TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
 {
     const auto failuresWith = [this](const std::string& faults) {

@@ -1,6 +1,7 @@
 #include "views/panels/episodes/episode_list.h"
 
 #include "engine/explain/episodes/focus.h"
+#include "engine/explain/incidents/outline_steps.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
@@ -8,6 +9,7 @@
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/episodes/cost_worker.h"
+#include "views/panels/episodes/dated_lines.h"
 #include "views/panels/episodes/episode_row.h"
 
 #include <QKeyEvent>
@@ -99,6 +101,7 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
     m_list->addStretch(1);
     m_scroll->setWidget(page);
     m_scroll->setWidgetResizable(true);
+    addGap();
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* column = new QVBoxLayout(this);
@@ -141,12 +144,14 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
 
 EpisodeList::~EpisodeList() = default;
 
-/// Returns the scroll position that shows the last row. If that row is taller than the list, its
-/// headline stays visible.
+/// Returns the scroll position that shows the end of the list. The headline of the last row stays
+/// visible, unless that row is only an episode that decisive steps follow.
 int EpisodeList::endOfScroll() const
 {
     const auto end = m_scroll->verticalScrollBar()->maximum();
-    return m_rows.empty() ? end : std::min(end, m_rows.back()->y());
+    const bool keepsHeadline = !m_rows.empty()
+        && (incidentOf(m_rows.size() - 1) != nullptr || m_gaps.back()->lines().empty());
+    return keepsHeadline ? std::min(end, m_rows.back()->y()) : end;
 }
 
 void EpisodeList::makeCurrentStatus(QVBoxLayout& column)
@@ -214,11 +219,61 @@ void EpisodeList::showEvent(QShowEvent*)
     refresh();
 }
 
+void EpisodeList::addGap()
+{
+    const auto place = static_cast<int>(2 * m_gaps.size());
+    auto* gap = m_gaps.emplace_back(new DatedLines(m_scroll->widget()));
+    m_list->insertWidget(place, gap);
+    connect(gap, &DatedLines::chosen, this, [this](EventId event) {
+        m_followsEnd = false;
+        m_run.selection().clear();
+        m_run.selection().selectStep(event);
+    });
+}
+
+void EpisodeList::showDecisions(const render::Vocabulary& vocabulary, EventId last)
+{
+    // A decisive step, such as the choice of a value, can be the answer to a lesson's question.
+    const bool isShown = m_shown->episodeLog && !m_run.snapshot().question;
+    const explain::episodes::DecisiveSteps none;
+    const auto& decisions = isShown ? m_shown->episodeLog->decisions : none;
+    const auto steps = explain::incidents::stepsAroundEntries(m_shown->entries, decisions);
+    auto omission = q(explain::episodes::omissionTextOf(decisions, vocabulary));
+    for (std::size_t i = 0; i < m_gaps.size(); ++i) {
+        std::vector<DatedLines::Line> lines;
+        for (const auto* step : steps[i]) {
+            if (!omission.isEmpty()) {
+                lines.push_back({{}, std::exchange(omission, {})});
+            }
+            if (step->event <= last) {
+                const auto& trace = *m_run.trace();
+                lines.push_back({timeOfRow(trace, step->at),
+                                 withNonBreakingDurations(q(
+                                     explain::episodes::textOf(*step, trace.about(), vocabulary))),
+                                 step->event});
+            }
+        }
+        m_gaps[i]->setLines(std::move(lines));
+    }
+}
+
+QStringList EpisodeList::decisionTexts() const
+{
+    QStringList texts;
+    for (const auto* gap : m_gaps) {
+        for (const auto& line : gap->lines()) {
+            texts << line.text;
+        }
+    }
+    return texts;
+}
+
 void EpisodeList::addRow()
 {
     const auto place = m_rows.size();
     auto* row = m_rows.emplace_back(new EpisodeRow(m_theme, m_scroll->widget()));
-    m_list->insertWidget(static_cast<int>(place), row);
+    m_list->insertWidget(static_cast<int>(2 * place + 1), row);
+    addGap();
     // By default, a new widget would come last in the tab order of the whole window.
     QWidget* before = this;
     for (auto* link : row->findChildren<QWidget*>()) {
@@ -349,12 +404,16 @@ void EpisodeList::refresh()
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::RunOutline::Entry>());
+    const auto last = trace::newestEvent;
     const auto& all = m_shown->entries;
     while (m_rows.size() > all.size()) {
-        m_rows.back()->hide();
-        m_list->removeWidget(m_rows.back());
-        m_rows.back()->deleteLater(); // this call may come from a click on the row
+        for (auto* widget : std::initializer_list<QWidget*>{m_rows.back(), m_gaps.back()}) {
+            widget->hide();
+            m_list->removeWidget(widget);
+            widget->deleteLater(); // this call may come from a click on the widget
+        }
         m_rows.pop_back();
+        m_gaps.pop_back();
     }
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (i == m_rows.size()) {
@@ -364,12 +423,13 @@ void EpisodeList::refresh()
             presentEntry(*m_rows[i], all[i], *trace, vocabulary);
         }
     }
+    showDecisions(vocabulary, last);
     showTable(vocabulary);
     m_empty->setText(!trace                        ? tr("Start a new run, or drop a file here.")
                          : m_run.eventCount() == 0 ? tr("Nothing has happened yet.")
                          : story                   ? tr("No incidents.")
                                                    : tr("Reading the run…"));
-    m_empty->setVisible(all.empty());
+    m_empty->setVisible(all.empty() && m_gaps.front()->lines().empty());
     markCurrent();
     showCurrentStatus(story.get(), vocabulary);
 }
@@ -422,8 +482,12 @@ void EpisodeList::markCurrent()
     for (std::size_t i = 0; i < std::min(m_shown->entries.size(), m_rows.size()); ++i) {
         const auto* episode = episodeOf(i);
         const auto& about = m_run.trace()->about();
-        const bool hasEvents = i == current && episode != nullptr && !episode->dropped;
-        m_rows[i]->setCurrent(i == current,
+        // The start of a run is no news, so its row shows its links only when it is selected.
+        const bool isCurrent = i == current
+            && (episode == nullptr || episode->kind != explain::episodes::EpisodeKind::Start
+                || m_run.selection().episode());
+        const bool hasEvents = isCurrent && episode != nullptr && !episode->dropped;
+        m_rows[i]->setCurrent(isCurrent,
                               {hasEvents && trace::capabilitiesOf(about).seesRequests,
                                hasEvents && undoableActOf(i),
                                incidentOf(i) == nullptr && episode != nullptr

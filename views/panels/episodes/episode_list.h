@@ -19,10 +19,11 @@ class QVBoxLayout;
 namespace lightcone::panels::episodes {
 
 class CostWorker;
+class DatedLines;
 class EpisodeRow;
 
-/// The panel "What happened": the run's incidents and episodes, and the cluster's status at the end
-/// of the run.
+/// The panel "What happened": the run's incidents, episodes and decisive steps, and the cluster's
+/// status at the end of the run.
 class EpisodeList final : public QWidget
 {
     Q_OBJECT
@@ -36,6 +37,8 @@ public:
     void showChecks(int held, int broken, int suspect);
 
     [[nodiscard]] const std::vector<EpisodeRow*>& rows() const { return m_rows; }
+    /// Returns the texts of the listed decisive steps, in order.
+    [[nodiscard]] QStringList decisionTexts() const;
     [[nodiscard]] QString currentStatusText() const;
     /// Whether the list shows the run's newest episode log, or is hidden.
     [[nodiscard]] bool isUpToDate() const { return !m_stale || !isVisible(); }
@@ -71,6 +74,8 @@ private:
     void showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog,
                            const render::Vocabulary& vocabulary);
     void addRow();
+    void addGap();
+    void showDecisions(const render::Vocabulary& vocabulary, EventId last);
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();
     void activateRow(std::size_t row);
@@ -84,6 +89,7 @@ private:
     common::run::TraceScoped<RowSource> m_shown{m_run};
     std::unique_ptr<CostWorker> m_costs;
     std::vector<EpisodeRow*> m_rows;
+    std::vector<DatedLines*> m_gaps; ///< one before each row, and one after the last
     QScrollArea* m_scroll;
     QVBoxLayout* m_list;
     QLabel* m_empty;

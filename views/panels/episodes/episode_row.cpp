@@ -1,6 +1,7 @@
 #include "views/panels/episodes/episode_row.h"
 
 #include "views/common/theme/text.h"
+#include "views/panels/episodes/dated_lines.h"
 
 #include <QApplication>
 #include <QGridLayout>
@@ -18,8 +19,6 @@ using common::theme::Space;
 using render::ColorRole;
 
 namespace {
-
-constexpr int dotMargin = 28;
 
 ColorRole dotColorRole(describe::Tone tone)
 {
@@ -71,8 +70,9 @@ QString withNonBreakingDurations(QString text)
 EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
+    , m_grid(new QGridLayout(this))
     , m_title(new QLabel(this))
-    , m_time(new QLabel(this))
+    , m_time(makeTimeLabel(this))
     , m_lines(new QLabel(this))
     , m_reruns(new QLabel(this))
     , m_links(new QLabel(this))
@@ -85,8 +85,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     , m_copy(new QToolButton(this))
 {
     setCursor(Qt::PointingHandCursor);
-    m_title->setProperty("kind", "episodeTitle");
-    m_time->setProperty("kind", "small");
+    m_title->setProperty("kind", "present");
     m_lines->setProperty("kind", "muted");
     m_steps->setObjectName(QStringLiteral("incidentLines"));
     m_costs->setObjectName(QStringLiteral("costTable"));
@@ -124,28 +123,36 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
         link->setFocusPolicy(Qt::TabFocus);
         link->hide();
     }
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(dotMargin, 6, Space::small, 6);
-    grid->setVerticalSpacing(2);
-    grid->setColumnStretch(0, 1);
-    grid->addWidget(m_title, 0, 0);
-    grid->addWidget(m_time, 0, 1, Qt::AlignTop | Qt::AlignRight);
-    grid->addWidget(m_lines, 1, 0, 1, 2);
-    grid->addWidget(m_reruns, 2, 0, 1, 2);
-    grid->addWidget(m_links, 3, 0, 1, 2);
-    grid->addWidget(m_steps, 4, 0, 1, 2);
-    grid->addWidget(m_costs, 5, 0, 1, 2);
-    // These two buttons share a cell, because only incidents have mitigations and only episodes
-    // have a request.
-    grid->addWidget(m_mitigations, 6, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_request, 6, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_messages, 7, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_whatIf, 8, 0, 1, 2, Qt::AlignLeft);
-    grid->addWidget(m_copy, 9, 0, 1, 2, Qt::AlignLeft);
+    m_grid->setContentsMargins(Space::small, 6, Space::small, 6);
+    m_grid->setHorizontalSpacing(Space::small);
+    m_grid->setVerticalSpacing(2);
+    m_grid->setColumnStretch(1, 1);
+    arrange(false);
     connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyRequested);
     connect(m_request, &QToolButton::clicked, this, &EpisodeRow::openRequestClicked);
     connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesRequested);
     connect(m_whatIf, &QToolButton::clicked, this, &EpisodeRow::whatIfRequested);
+}
+
+/// An episode is a dated line, like a decisive step. An incident is a card, whose texts take the
+/// whole width.
+void EpisodeRow::arrange(bool isIncident)
+{
+    const int column = isIncident ? 0 : 1;
+    const auto place = [&](QWidget* widget, int row, Qt::Alignment alignment = {}) {
+        m_grid->removeWidget(widget);
+        m_grid->addWidget(widget, row, column, 1, 2 - column, alignment);
+    };
+    m_grid->removeWidget(m_time);
+    m_grid->addWidget(m_time, 0, 0, 1, 2 - column, Qt::AlignTop);
+    int row = isIncident ? 1 : 0;
+    for (auto* label : {m_title, m_lines, m_reruns, m_links, m_steps, m_costs}) {
+        place(label, row++);
+    }
+    for (auto* button :
+         std::initializer_list<QWidget*>{m_mitigations, m_request, m_messages, m_whatIf, m_copy}) {
+        place(button, row++, Qt::AlignLeft);
+    }
 }
 
 QString EpisodeRow::linkTo(const QString& target, const QString& html, ColorRole color) const
@@ -171,8 +178,11 @@ void EpisodeRow::followLink(const QString& link)
 
 void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const QString& time)
 {
+    if (m_text.when.empty() != text.when.empty()) {
+        arrange(!text.when.empty());
+    }
     m_text = text;
-    const auto* kind = text.when.empty()   ? "episodeTitle"
+    const auto* kind = text.when.empty()   ? "present"
         : text.tone == describe::Tone::Bad ? "harmTitle"
                                            : "incidentTitle";
     if (m_title->property("kind").toString() != QLatin1String(kind)) {
@@ -363,11 +373,7 @@ void EpisodeRow::paintEvent(QPaintEvent*)
             painter.setPen(m_theme.colorOf(ColorRole::Calm));
         }
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
-        painter.setPen(Qt::NoPen);
     }
-    painter.setBrush(m_theme.colorOf(dotColorRole(m_text.tone)));
-    painter.drawEllipse(
-        QPointF(dotMargin / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5, 4.5);
 }
 
 void EpisodeRow::mouseReleaseEvent(QMouseEvent* event)

@@ -5,6 +5,7 @@
 
 #include <QFrame>
 
+class QGridLayout;
 class QLabel;
 class QPushButton;
 class QToolButton;
@@ -14,7 +15,7 @@ namespace lightcone::panels::episodes {
 /// Keeps each duration on one line with its unit.
 QString withNonBreakingDurations(QString text);
 
-/// One incident or episode in the list: a dot, its title and time, and what followed.
+/// One incident or episode in the list: its time and title, and what followed.
 class EpisodeRow final : public QFrame
 {
     Q_OBJECT
@@ -56,6 +57,7 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
+    void arrange(bool isIncident);
     void showSentences();
     void showSteps();
     void showLinks();
@@ -70,6 +72,7 @@ private:
     std::optional<explain::incidents::CostTableText> m_table;
     bool m_unfolded = false;
     bool m_current = false;
+    QGridLayout* m_grid;
     QLabel* m_title;
     QLabel* m_time;
     QLabel* m_lines;

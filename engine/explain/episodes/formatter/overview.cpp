@@ -66,6 +66,23 @@ std::vector<render::LabelledSpan> spansOfStalls(const EpisodeLog& episodeLog,
     return spans;
 }
 
+std::vector<render::DecisionMark> marksOfDecisions(const EpisodeLog& episodeLog,
+                                                   const trace::RunInfo& about,
+                                                   const render::Vocabulary& vocabulary)
+{
+    std::vector<render::DecisionMark> marks;
+    for (const auto& step : episodeLog.decisions.listed) {
+        auto label =
+            step.label.pattern.empty() ? "" : render::labelTextOf(step.label, about, vocabulary);
+        if (!label.empty() && step.count > 1) {
+            label += " (+" + render::withThousandsSeparators(step.count - 1) + ")";
+        }
+        marks.push_back({step.node, step.event, step.at, step.decision, std::move(label),
+                         textOf(step, about, vocabulary)});
+    }
+    return marks;
+}
+
 } // namespace
 
 void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about,
@@ -110,6 +127,7 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about,
         }
     }
     options.stalls = spansOfStalls(episodeLog, about, options.vocabulary);
+    options.decisions = marksOfDecisions(episodeLog, about, options.vocabulary);
     options.slow = episodeLog.slow;
     options.stale = episodeLog.stale;
 }

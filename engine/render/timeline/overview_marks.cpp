@@ -1,0 +1,51 @@
+#include "engine/render/timeline/overview_marks.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::render {
+
+void drawDecisionMarks(OverviewFrame& frame, const std::vector<NodeId>& nodes, double y,
+                       double pitch)
+{
+    constexpr double size = 7;
+    std::vector<const DecisionMark*> marks;
+    for (const auto& mark : frame.options.decisions) {
+        // A band that begins with the step, such as that of a new leader, already shows the step.
+        const auto beginsBand = [&] {
+            return mark.decision != node::Decision::Loss
+                && std::ranges::any_of(frame.index.rolesOf(mark.node), [&](const TimeSpan& span) {
+                       return span.event == mark.event && span.tone == describe::Tone::Strong;
+                   });
+        };
+        if (std::ranges::contains(nodes, mark.node) && mark.event <= frame.index.size()
+            && mark.at >= frame.scale.first && mark.at <= frame.scale.last() && !beginsBand()) {
+            marks.push_back(&mark);
+        }
+    }
+    // Where marks would overlap, the gravest decision stays.
+    std::ranges::stable_sort(marks, std::ranges::greater{}, &DecisionMark::decision);
+    const double top = y - std::min(10.0, (pitch - 3) / 2);
+    std::vector<double> taken;
+    for (const auto* mark : marks) {
+        const double x = frame.x(mark->at);
+        if (std::ranges::any_of(taken, [x](double other) { return std::abs(other - x) < size; })) {
+            continue;
+        }
+        taken.push_back(x);
+        const auto color = mark->decision == node::Decision::Loss ? ColorRole::Bad
+            : mark->decision == node::Decision::Unusual           ? ColorRole::Cursor
+                                                                  : ColorRole::Good;
+        const auto target =
+            frame.hitTargetOf(HitTarget::Kind::Event, mark->event, mark->node, mark->tip);
+        // The mark sits on the band's upper edge, so that it hides no letter of the band's label.
+        frame.drawing.add(RectItem{{x - size / 2, top - size / 2, size, size}, size / 2, {color}},
+                          target);
+        if (!mark->label.empty()
+            && !frame.tryDrawLabel({x + size, top - 3}, mark->label, color, target)) {
+            frame.tryDrawLabel({x + size, top + 5}, mark->label, color, target);
+        }
+    }
+}
+
+} // namespace lightcone::render

@@ -4,6 +4,7 @@
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/utilisation.h"
 #include "engine/render/timeline/overview_frame.h"
+#include "engine/render/timeline/overview_marks.h"
 #include "engine/render/timeline/overview_meters.h"
 #include "engine/trace/silence.h"
 
@@ -668,6 +669,10 @@ void drawOverviewLanes(OverviewFrame& frame, double top, double bottom)
         OverviewLanePainter(frame, lanes[i],
                             std::round(top + pitch * (static_cast<double>(i) + 0.5)), pitch)
             .draw(readings);
+    }
+    for (std::size_t i = 0; i < lanes.size() && !lanes[i].isRest; ++i) {
+        drawDecisionMarks(frame, lanes[i].nodes,
+                          std::round(top + pitch * (static_cast<double>(i) + 0.5)), pitch);
     }
 }
 

@@ -2,6 +2,7 @@
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/incidents/incident_text.h"
+#include "engine/explain/incidents/outline_steps.h"
 #include "engine/render/topology/offers.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/web/play/page_state.h"
@@ -196,9 +197,21 @@ private:
         }
         m_blocks.push_back({"heading", m_page.pageText("What happened")});
         const auto& all = m_page.outline.entries;
-        for (auto each = all.rbegin();
-             each != all.rend() && std::cmp_less(each - all.rbegin(), maxListedEpisodes); ++each) {
-            std::visit([this](const auto& entry) { add(entry); }, *each);
+        const auto steps = explain::incidents::stepsAroundEntries(all, m_page.episodeLog.decisions);
+        std::size_t listedSteps = 0;
+        for (auto gap = all.size(); std::cmp_less(all.size() - gap, maxListedEpisodes); --gap) {
+            for (auto step = steps[gap].rbegin();
+                 step != steps[gap].rend() && std::cmp_less(listedSteps++, maxListedEpisodes);
+                 ++step) {
+                m_blocks.push_back({"episode step",
+                                    explain::episodes::instantText((*step)->at, m_about) + "  "
+                                        + textOf(**step, m_about, m_page.translations.pictures),
+                                    fmt::format("show {}", (*step)->event.value)});
+            }
+            if (gap == 0) {
+                break;
+            }
+            std::visit([this](const auto& entry) { add(entry); }, all[gap - 1]);
         }
     }
 

@@ -1,5 +1,6 @@
 // The tasks that Lightcone exists for, each from an empty home folder to a visible result.
 
+#include "engine/render/algorithm/step_rules.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/timeline/screen_figure.h"
@@ -93,7 +94,35 @@ TEST_P(JourneyInEachProtocol, EnterAnswersARequest)
     const auto request = std::ranges::find(stepper().entries(), session::Choice::Kind::Request,
                                            [](const auto& entry) { return entry.choice.kind; });
     take("^" + QRegularExpression::escape(q(request->label)) + ",", "Send");
-    stepUntil([this] { return bool(lastEventOf(trace::Kind::Reply)); });
+    std::vector<EventId> decided;
+    stepUntil([&, first = EventId(run().eventCount() + 1)]() mutable {
+        // The card's ranks and the trace's marks say which rules the newest choice must name.
+        const EventId last(run().eventCount());
+        const auto& title = run().stepper().state().moment()->lastStep;
+        auto highest = node::Rank::Routine;
+        for (; first <= last; ++first.value) {
+            for (const auto& rule : render::rulesOfStep(*run().trace(), first)) {
+                highest = std::max(highest, rule.rank);
+                if (rule.rank == node::Rank::Decisive) {
+                    decided.push_back(first);
+                }
+            }
+        }
+        if (highest != node::Rank::Routine && trace::isStep((*run().trace())[title.event])) {
+            EXPECT_EQ(render::mainRuleOf(render::rulesOfStep(*run().trace(), title.event))->rank,
+                      highest)
+                << title.title;
+            EXPECT_THAT(title.title, testing::Not(HasSubstr("?")));
+            EXPECT_THAT(visibleText(), HasSubstr(title.title));
+        }
+        return bool(lastEventOf(trace::Kind::Reply));
+    });
+    EXPECT_TRUE(waitUntil([&] {
+        return run().episodeLog() && std::ranges::all_of(decided, [&](EventId step) {
+                   return std::ranges::contains(run().episodeLog()->decisions.listed, step,
+                                                &explain::episodes::DecisiveStep::event);
+               });
+    }));
     const auto response = render::labelOf(*run().trace(), lastEventOf(trace::Kind::Reply), {});
     EXPECT_NE(response.voice, node::Voice::Refusal) << response.text;
     EXPECT_THAT(allTexts(canvas().renderedTimeline()->drawing),

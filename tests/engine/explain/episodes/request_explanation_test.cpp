@@ -314,7 +314,7 @@ TEST(NewRunExplanation, NamesEachBackendThatTheBalancerExcludes)
                 EXPECT_THAT(text, ContainsRegex(backend + "(, b.| and b.)* " + words.at(status)));
             }
         }
-        EXPECT_THAT(text, HasSubstr("→ a1 reports a failure to its client. Attempt"));
+        EXPECT_THAT(text, ContainsRegex("→ a1 reports a failure to c[0-9]+.*attempt"));
         swamped += text.contains("ejected for timeouts") ? 1 : 0;
         ++checked;
     }

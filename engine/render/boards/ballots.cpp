@@ -1,10 +1,12 @@
 #include "engine/describe/text.h"
 #include "engine/render/boards/ballots_history.h"
 #include "engine/render/boards/chosen_values.h"
+#include "engine/render/boards/log_row.h"
 
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
+#include <ranges>
 
 // The board of ballots: a row for each node and a column for each ballot of one slot.
 namespace lightcone::render {
@@ -16,6 +18,7 @@ namespace {
 
 constexpr double ballotGap = 9;
 constexpr double minBallotWidth = 80;
+constexpr double narrowBallotWidth = 62; ///< used if fewer than three wider columns fit
 constexpr double learnedWidth = 62;
 
 using BallotPhase = BallotQuorums::Phase;
@@ -59,6 +62,7 @@ public:
     void draw()
     {
         layOutColumns();
+        drawHeldValues();
         for (std::size_t column = 0; column < m_area; ++column) {
             drawColumn(column);
         }
@@ -86,14 +90,74 @@ private:
         return nodes;
     }
 
-    /// Selects the ballots that get a column. The order of priority is: the newest ballot, the
-    /// ballots that chose a value, the newest ballot with a proposal, and then the others from new
-    /// to old.
+    /// Divides the width into columns. If an acceptor's current value is in a ballot that does not
+    /// fit, the first column shows such values instead of a ballot.
     void layOutColumns()
     {
         const double width = m_rows.right - m_rows.left - learnedWidth - 4;
-        m_area = static_cast<std::size_t>(std::max(1.0, width / (minBallotWidth + ballotGap)));
+        const auto fitting = [width](double each) {
+            return static_cast<std::size_t>(std::max(2.0, width / (each + ballotGap)));
+        };
+        m_area =
+            std::max(fitting(minBallotWidth), std::min<std::size_t>(3, fitting(narrowBallotWidth)));
         m_pitch = std::floor(width / static_cast<double>(m_area));
+        m_left = m_rows.left;
+        selectBallots();
+        if (std::ranges::any_of(m_rows.nodes,
+                                [this](const auto* node) { return hiddenBallotOf(*node) != 0; })) {
+            --m_area;
+            m_left += m_pitch;
+            selectBallots();
+        }
+    }
+
+    /// Returns the ballot of the value that the acceptor holds now, if no other cell shows that
+    /// value. Returns 0 otherwise.
+    [[nodiscard]] std::uint64_t hiddenBallotOf(const trace::NodeState& node) const
+    {
+        const auto log = logOf(m_context, node);
+        const auto* entry = log.at(m_history.slot);
+        for (const auto& [ballot, round] : m_history.rounds | std::views::reverse) {
+            const auto* action = round.shownActionOf(node.id);
+            if (action != nullptr && action->kind == AcceptorAction::Kind::Accepted
+                && action->disk != AcceptorAction::DiskState::Lost) {
+                // A crashed node's last state may have a later value that its disk lacks.
+                const bool holds = node.life == trace::Life::Crashed
+                    || (entry != nullptr && entryEpoch(*entry) == ballot);
+                return holds && !log.isCommitted(m_history.slot)
+                        && !std::ranges::contains(m_shown, ballot)
+                    ? ballot
+                    : 0;
+            }
+        }
+        return 0;
+    }
+
+    /// Draws the acceptors' current values whose ballots have no column, each with its ballot.
+    void drawHeldValues()
+    {
+        if (m_left == m_rows.left) {
+            return;
+        }
+        Rect rect{m_rows.left, 0, m_pitch - ballotGap, m_rows.height};
+        drawHead(m_context.vocabulary.translate("still holds"), rect, m_pitch - 3);
+        for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
+            const auto& node = *m_rows.nodes[row];
+            rect.y = m_rows.y(row);
+            if (const auto ballot = hiddenBallotOf(node); ballot != 0) {
+                drawExecution(*m_history.rounds.at(ballot).shownActionOf(node.id), node, ballot,
+                              rect);
+            } else if (m_quorums.isAcceptor(node.id)) {
+                m_context.drawCell(rect, {}, {}, {});
+            }
+        }
+    }
+
+    /// Selects the ballots that get a column. The order of priority is: the newest ballot, the
+    /// ballots that chose a value, the newest ballot with a proposal, and then the others from new
+    /// to old.
+    void selectBallots()
+    {
         const auto& rounds = m_history.rounds;
         std::set<std::uint64_t> shown;
         const auto take = [&](std::uint64_t ballot) {
@@ -121,8 +185,8 @@ private:
 
     [[nodiscard]] Rect cellAt(std::size_t column, std::size_t row) const
     {
-        return {m_rows.left + m_pitch * static_cast<double>(column), m_rows.y(row),
-                m_pitch - ballotGap, m_rows.height};
+        return {m_left + m_pitch * static_cast<double>(column), m_rows.y(row), m_pitch - ballotGap,
+                m_rows.height};
     }
 
     [[nodiscard]] std::size_t columnOf(std::uint64_t ballot) const
@@ -200,7 +264,8 @@ private:
         CellStyle look{CellStyle::Variant::Dashed, m_context.vocabulary.translate("promised"),
                        ColorRole::Muted};
         if (accepted) {
-            look = {CellStyle::Variant::Solid, action.value, colorOfValue(action.value)};
+            look = {CellStyle::Variant::Solid, action.value, colorOfValue(action.value),
+                    std::ranges::contains(m_shown, ballot) ? "" : std::to_string(ballot)};
         } else if (action.kind == AcceptorAction::Kind::Refused) {
             look = {CellStyle::Variant::Dashed, m_context.vocabulary.translate("refused"),
                     ColorRole::Bad};
@@ -390,6 +455,7 @@ private:
     std::vector<ChosenValue> m_choices;
     std::vector<std::uint64_t> m_shown{};
     std::size_t m_area = 1; ///< the number of ballot columns that fit
+    double m_left = 0; ///< the left edge of the first ballot's column
     double m_pitch = 0;
     std::optional<std::string> m_learned{}; ///< the value that some node has learned
     bool m_hasLost = false;

@@ -23,6 +23,7 @@ constexpr double boardMargin = 14;
 constexpr double titleHeight = 34;
 constexpr double captionHeight = 26;
 constexpr double minPitch = 17;
+constexpr double maxFreePitch = 60;
 constexpr double roleSpace = 70;
 
 /// Returns the nodes whose logs are far shorter than the longest log. A small lag is ignored,
@@ -222,7 +223,8 @@ NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, 
     nodes = selectNodesToFit(std::move(nodes), maximum, maximum - 1);
     const auto count = static_cast<double>(
         std::clamp<std::size_t>(nodes.size() + 1, 1, std::max<std::size_t>(all, 1)));
-    const double pitch = std::floor(std::min(maxRowPitch, (bottom - top) / count));
+    const double pitch =
+        std::floor(std::min(isInLesson() ? maxRowPitch : maxFreePitch, (bottom - top) / count));
     const bool twoLines = pitch >= 28;
     double names = 0;
     for (const auto* node : nodes) {
@@ -240,8 +242,14 @@ NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, 
         const auto& node = *rows.nodes[i];
         const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         auto role = roleText(node);
+        const bool isOrdinary = role.color == ColorRole::Muted && node.life == Life::Up
+            && !std::ranges::contains(options.silentNodes, node.id);
+        if (isOrdinary && !isInLesson()) {
+            role.text.clear();
+        }
         const double middle = rows.y(i) + rows.height / 2;
-        const double base = twoLines && !role.text.empty() ? middle - 2 : middle + 4.5;
+        const bool makesRoom = twoLines && !role.text.empty() && isInLesson();
+        const double base = makesRoom ? middle - 2 : middle + 4.5;
         drawText({{body.x, base},
                   about.nameOf(node.id),
                   isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
@@ -375,7 +383,7 @@ void BoardContext::drawLegendText(const std::vector<std::string>& parts)
     if (!staging.shows("legend")) {
         return;
     }
-    const double right = body.x + body.width - 10; // the window has a button in the corner
+    const double right = body.x + body.width;
     auto line =
         options.request ? analysis::requests::nameOf(options.request->id, about) : std::string();
     for (const auto& part : parts) {

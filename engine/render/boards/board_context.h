@@ -31,7 +31,7 @@ struct CellStyle
     bool highlighted = false;
 };
 
-/// The max distance between two rows.
+/// The max distance between two rows in a lesson. Elsewhere the rows spread further.
 constexpr double maxRowPitch = 44;
 
 /// The geometry of a table with one row for each node, to the right of the nodes' names.
@@ -112,6 +112,10 @@ public:
     selectNodesToFit(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
                      const std::function<std::string(const trace::NodeState&)>& more = {}) const;
 
+    /// Returns true if a lesson stages the board. Otherwise the board shows less, and keeps each
+    /// node in its place whatever happens in the run.
+    [[nodiscard]] bool isInLesson() const { return vocabulary.staging != nullptr; }
+
     /// Returns true while a lesson's question is open. The board then shows facts, but no
     /// predictions or conclusions.
     [[nodiscard]] bool isQuestionOpen() const { return !options.coveredFields.empty(); }
@@ -134,7 +138,8 @@ public:
     /// Returns a text with the node's role, or with the reason why the node is not running.
     [[nodiscard]] TextItem roleText(const trace::NodeState&) const;
 
-    /// Draws the nodes' names and roles between `top` and `bottom`.
+    /// Draws the nodes' names and roles between `top` and `bottom`. Outside lessons, ordinary roles
+    /// such as "follower" are left out.
     NodeRows drawNodeRows(std::vector<const trace::NodeState*>, double top, double bottom);
 
     /// Draws a cell. A cell that keeps its `name` and style glides to its new position. Any other

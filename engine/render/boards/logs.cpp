@@ -420,10 +420,15 @@ private:
     }
 
     /// Draws the leader's match index and next index for a follower, below the follower's row.
+    /// Outside lessons, the user asks for these marks by selecting one of the two nodes.
     void drawProgress(std::size_t row)
     {
         const auto& node = *m_logs[row].node;
         if (m_leader == nullptr || m_leader->node == &node || m_rows.pitch - m_rows.height < 6) {
+            return;
+        }
+        const auto selected = m_context.options.selected;
+        if (!m_context.isInLesson() && selected != node.id && selected != m_leader->node->id) {
             return;
         }
         for (const std::string_view meaning : {"match", "next"}) {
@@ -582,9 +587,9 @@ private:
         const auto& words = m_context.vocabulary;
         std::vector<std::string> parts;
         if (m_showsCommitted && !m_context.path("committed", Facet::Committed).empty()) {
-            const bool hasSlots = !m_context.path("slots").empty();
+            const bool isBySlot = !m_context.path("slots").empty();
             parts.push_back(
-                words.translate(hasSlots ? "solid: known to be chosen" : "solid: committed"));
+                words.translate(isBySlot ? "solid: known to be chosen" : "solid: committed"));
         }
         if (const auto epoch = m_context.path("epoch", Facet::Epoch);
             m_hasEpochs && !epoch.empty()) {

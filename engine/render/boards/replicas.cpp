@@ -1,44 +1,29 @@
 #include "engine/describe/generated_keys.h"
-#include "engine/language/plural.h"
 #include "engine/render/boards/replica_contents.h"
-#include "engine/trace/duration_text.h"
+#include "engine/render/boards/replica_status.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <fmt/format.h>
+#include <ranges>
 
-// The board of replicas: a box for each copy of the data, side by side, and a row for each key.
+// The board of replicas: a row for each copy of the data, and a column for each key. A lesson gets
+// a box for each copy instead.
 namespace lightcone::render {
 
-using describe::Facet;
 using trace::Life;
 
 namespace {
 
 constexpr double minReplicaPitch = 56;
 constexpr double readableReplicaPitch = 78;
+constexpr double minKeyPitch = 54;
 constexpr double replicaHead = 42;
 constexpr double replicaFoot = 34;
 constexpr double replicaRemark = 13;
 constexpr std::size_t maxSiblingsShown = 3;
 
-/// Returns true if a log entry writes a key. No-ops and configuration entries have no key. A read
-/// that goes through the log has a key, but does not change it.
-bool isWrite(const trace::RunInfo& about, const describe::Value& entry)
-{
-    const auto isRead = [&](const describe::Value& part) {
-        return part.exists() && part.kind() == describe::ShapeKind::Variant
-            && std::ranges::any_of(about.card.requests, [&](const node::RequestCard& request) {
-                   return request.readOnly
-                       && hyphenatedName(request.name) == hyphenatedName(part.name());
-               });
-    };
-    return findDeep(entry, Facet::Key) != nullptr
-        && std::ranges::none_of(elementsOf(&entry), isRead);
-}
-
-/// A row of the board: one key, and each visible replica's values for that key.
+/// One key of the board, and each visible replica's values for that key.
 struct ReplicaKey
 {
     std::string key;
@@ -60,21 +45,10 @@ public:
 
     void draw()
     {
-        chooseReplicas();
-        chooseKeys();
-        for (std::size_t column = 0; column < m_count; ++column) {
-            drawBox(column);
-            if (m_context.staging.shows("lag")) {
-                drawLag(column);
-                drawLagInBytes(column);
-            }
-            drawClock(column);
-        }
-        drawFlow();
-        double y = m_top + replicaHead;
-        for (const auto& key : m_keys) {
-            drawKeyRow(key, y);
-            y += m_line * static_cast<double>(key.lines);
+        if (m_context.isInLesson()) {
+            drawBoxes();
+        } else {
+            drawTable();
         }
         if (!m_context.isQuestionOpen()) {
             conclude();
@@ -83,6 +57,113 @@ public:
     }
 
 private:
+    /// Draws a box for each replica, with the arrows along which the data flows.
+    void drawBoxes()
+    {
+        chooseReplicas();
+        chooseKeys();
+        m_statusWidth = m_pitch;
+        for (std::size_t column = 0; column < m_count; ++column) {
+            drawBox(column);
+            drawStatus(column);
+        }
+        drawFlow();
+        double y = m_top + replicaHead;
+        for (const auto& key : m_keys) {
+            drawKeyRow(key, y);
+            y += m_line * static_cast<double>(key.lines);
+        }
+    }
+
+    /// Draws a row for each replica, in the order of the members, and a column for each key.
+    void drawTable()
+    {
+        const auto& body = m_context.body;
+        std::vector<const trace::NodeState*> nodes;
+        for (const auto& member : m_context.about.members) {
+            for (const auto& log : m_copies.replicas) {
+                if (log.node->id == member.id) {
+                    nodes.push_back(log.node);
+                }
+            }
+        }
+        m_rows = m_context.drawNodeRows(std::move(nodes), body.y + 18, body.y + body.height);
+        m_count = m_rows.nodes.size();
+        std::ranges::stable_sort(m_copies.replicas, {}, [this](const LogRow& log) {
+            return std::ranges::find(m_rows.nodes, log.node);
+        });
+        const bool hasStatus = hasLag() || !m_context.path("time").empty();
+        m_statusWidth = !hasStatus ? 0 : body.width >= 400 ? wideStatusWidth : 76;
+        const double width = m_rows.right - m_rows.left - m_statusWidth;
+        auto columns = static_cast<std::size_t>(std::max(1.0, width / minKeyPitch));
+        readKeys(columns);
+        // Long values get fewer and wider columns.
+        while (columns > 1 && widestText() + 12 > width / static_cast<double>(columns)) {
+            --columns;
+        }
+        readKeys(columns);
+        m_pitch = std::floor(width / static_cast<double>(columns));
+        std::size_t used = 0;
+        for (const auto& key : m_keys) {
+            drawKeyColumn(key, m_rows.left + m_pitch * static_cast<double>(used));
+            used += key.lines;
+        }
+        for (std::size_t row = 0; row < m_count; ++row) {
+            for (auto column = used; column < columns; ++column) {
+                m_context.drawCell(cellAt(row, m_rows.left + m_pitch * static_cast<double>(column)),
+                                   {}, {}, {});
+            }
+            drawStatus(row);
+        }
+    }
+
+    /// Returns the width of the widest key or value, in the smallest readable font.
+    [[nodiscard]] double widestText() const
+    {
+        double widest = 0;
+        const auto add = [&](const std::string& text) {
+            widest = std::max(
+                widest, m_context.measure.width(describe::withShortKeys(text), Typeface::Data, 10));
+        };
+        for (const auto& key : m_keys) {
+            add(key.key);
+            for (const auto& value : key.values | std::views::join) {
+                add(value.text);
+            }
+        }
+        return std::min(widest, 100.0);
+    }
+
+    /// Returns true if there is room for a version below each cell.
+    [[nodiscard]] bool showsRemarks() const { return m_rows.nodes.empty() || m_rows.pitch >= 30; }
+
+    [[nodiscard]] Rect cellAt(std::size_t row, double x) const
+    {
+        const double height =
+            std::min(m_rows.height, m_rows.pitch - (showsRemarks() ? remarkSpace() + 1 : 0));
+        return {x, m_rows.y(row) + std::floor((m_rows.height - height) / 2), m_pitch - 5, height};
+    }
+
+    void drawKeyColumn(const ReplicaKey& key, double x)
+    {
+        const double width = m_pitch * static_cast<double>(key.lines) - 5;
+        m_context.drawText({{x + width / 2, m_rows.top - 7},
+                            key.key,
+                            ColorRole::Muted,
+                            11,
+                            Typeface::Data,
+                            Align::Centre},
+                           width);
+        for (std::size_t row = 0; row < m_count; ++row) {
+            drawValues(key, row, cellAt(row, x), {m_pitch, 0});
+        }
+    }
+
+    [[nodiscard]] bool hasLag() const
+    {
+        return m_copies.newest() != nullptr || !m_context.path("lagBytes").empty();
+    }
+
     [[nodiscard]] double remarkSpace() const { return m_copies.hasVersions() ? replicaRemark : 0; }
 
     /// Selects the replicas that fit, and moves them to the front of the list.
@@ -108,18 +189,13 @@ private:
             [&](const LogRow& log) { return std::ranges::contains(nodes, log.node); });
     }
 
-    void chooseKeys()
+    /// Reads the most relevant keys, as many as have `room` values together. Returns the number of
+    /// values.
+    std::size_t readKeys(std::size_t room)
     {
-        const auto& body = m_context.body;
-        const bool hasLag = m_copies.newest() != nullptr || !m_context.path("lagBytes").empty();
-        const double foot = hasLag           ? replicaFoot
-            : m_context.path("time").empty() ? 2
-                                             : replicaFoot / 2;
-        const double height = m_bottom - m_top - replicaHead - foot;
-        const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkSpace())));
         const auto keys = m_copies.keys();
         std::size_t lines = 0;
-        double names = 10;
+        m_keys.clear();
         for (const auto& key : keys) {
             ReplicaKey row{key};
             for (std::size_t column = 0; column < m_count; ++column) {
@@ -131,13 +207,29 @@ private:
                 break;
             }
             lines += row.lines;
-            names = std::max(
-                names, m_context.measure.width(describe::withShortKeys(key), Typeface::Data, 13));
             m_keys.push_back(std::move(row));
         }
         m_folded = std::max(keys.size(), m_copies.maxKeyCount()) - m_keys.size();
         m_first = m_keys.empty() ? std::string() : m_keys.front().key;
         std::ranges::sort(m_keys, {}, &ReplicaKey::key);
+        return lines;
+    }
+
+    void chooseKeys()
+    {
+        const auto& body = m_context.body;
+        const double foot = hasLag()         ? replicaFoot
+            : m_context.path("time").empty() ? 2
+                                             : replicaFoot / 2;
+        const double height = m_bottom - m_top - replicaHead - foot;
+        const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkSpace())));
+        const auto lines = readKeys(room);
+        double names = 10;
+        for (const auto& row : m_keys) {
+            names = std::max(
+                names,
+                m_context.measure.width(describe::withShortKeys(row.key), Typeface::Data, 13));
+        }
         m_line = std::floor(std::min(
             40 + remarkSpace(), height / static_cast<double>(std::max<std::size_t>(lines, 1))));
         // Leave room for at least two values, so that the boxes rarely change their size.
@@ -229,113 +321,27 @@ private:
         }
     }
 
-    /// Counts the writes among the entries after `index`. Returns nullopt if there are too many
-    /// entries to read, or if some of them are only in a snapshot.
-    [[nodiscard]] std::optional<std::uint64_t> writesAfter(std::uint64_t index,
-                                                           const LogRow& log) const
+    /// Draws up to two lines about a replica, at the bottom of its box or at the end of its row.
+    void drawStatus(std::size_t replica)
     {
-        constexpr std::uint64_t maxRead = 200;
-        if (log.last() - index > maxRead || index + 1 < log.start) {
-            return std::nullopt;
-        }
-        std::uint64_t writes = 0;
-        while (index < log.last()) {
-            const auto* entry = log.at(++index);
-            writes += entry != nullptr && isWrite(m_context.about, *entry) ? 1 : 0;
-        }
-        return writes;
-    }
-
-    /// Returns a text such as "2 writes behind", or "2 behind" for a narrow box. The text is empty
-    /// if the replica lacks no write.
-    [[nodiscard]] std::string behind(const LogRow& log, const LogRow& newest) const
-    {
-        const auto writes = log.last() < newest.last() ? writesAfter(log.last(), newest)
-                                                       : std::optional<std::uint64_t>(0);
-        const auto count = writes.value_or(newest.last() - log.last());
-        const std::string unit(writes ? language::plural(count, " write", " writes")
-                                      : language::plural(count, " entry", " entries"));
-        return count == 0
-            ? ""
-            : m_context.vocabulary.translate(withThousandsSeparators(count)
-                                             + (m_pitch < 120 ? "" : unit) + " behind");
-    }
-
-    /// Draws the replica's status relative to the newest replica, at the bottom of its box.
-    void drawLag(std::size_t column)
-    {
-        const auto& log = m_copies.replicas[column];
-        const auto* newest = m_copies.newest();
-        if (newest == nullptr || !log.known) {
-            return;
-        }
-        const auto& words = m_context.vocabulary;
-        std::vector<std::pair<std::string, ColorRole>> lines;
-        const auto stray = m_copies.firstDivergentIndex(log);
-        if (stray != 0 && !m_context.isQuestionOpen()) {
-            lines.emplace_back(words.translate("differs"), ColorRole::Bad);
-        } else if (auto text = behind(log, *newest); stray == 0 && !text.empty()) {
-            const auto* time = m_context.field(*log.node, "lagTime");
-            if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
-                && time->asDuration() >= std::chrono::milliseconds(1)) {
-                text += ", " + trace::millisecondsText(time->asDuration());
-            }
-            lines.emplace_back(text, ColorRole::Cursor);
-        }
-        const bool runs = log.node->life != Life::Crashed;
-        if (!log.entries.empty() && log.isUnwritten(log.last())) {
-            const auto* brief = runs ? "unsynced" : "lost";
-            const auto* full = runs ? "not on disk" : "lost in the crash";
-            lines.emplace_back(words.translate(m_pitch < 90 ? brief : full),
-                               runs ? ColorRole::Cursor : ColorRole::Bad);
-        }
-        const auto* waits = m_context.field(*log.node, "waitsFor", Facet::WaitingFor);
-        if (runs && !elementsOf(waits).empty() && !m_context.isQuestionOpen()) {
-            lines.emplace_back(fillPlaceholders(words.waitsFor,
-                                                {valueDisplayText(*waits, m_context.about, words)}),
-                               ColorRole::Cursor);
-        }
-        if (lines.empty() && stray == 0 && runs && log.last() > 0) {
-            lines.emplace_back(
-                words.translate(log.last() < newest->last() ? "all writes" : "up to date"),
-                ColorRole::Good);
-        }
-        lines.resize(std::min<std::size_t>(lines.size(), 2));
-        double y = m_bottom - 8 - 13 * static_cast<double>(lines.size());
+        auto lines = statusOfReplica(m_context, m_copies, replica, m_statusWidth);
+        const bool isBox = m_rows.nodes.empty();
+        lines.resize(std::min<std::size_t>(lines.size(), isBox || m_rows.pitch >= 28 ? 2 : 1));
+        const double height = 13 * static_cast<double>(lines.size());
+        double y =
+            isBox ? m_bottom - 8 - height : m_rows.y(replica) + (m_rows.height - height) / 2 - 2.5;
         for (const auto& [text, color] : lines) {
             y += 13;
-            centred(text, boxAt(column), y, color, 11);
-        }
-    }
-
-    void drawLagInBytes(std::size_t column)
-    {
-        const auto& log = m_copies.replicas[column];
-        const auto lag = m_copies.lagBytesOf(log);
-        const bool strays = m_copies.hasDiverged(log);
-        if (!lag || (strays && m_context.isQuestionOpen())) {
-            return;
-        }
-        const auto text = strays ? "differs"
-            : *lag == 0          ? "up to date"
-                                 : withThousandsSeparators(*lag)
-                + std::string(m_pitch < 120
-                                  ? " B behind"
-                                  : language::plural(*lag, " byte behind", " bytes behind"));
-        const auto color = *lag > 0 ? ColorRole::Cursor : ColorRole::Good;
-        centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8,
-                strays ? ColorRole::Bad : color, 11);
-    }
-
-    /// Draws the node's clock skew if the protocol orders versions by timestamp.
-    void drawClock(std::size_t column)
-    {
-        const auto offset = m_copies.replicas[column].node->clockOffset;
-        if (offset / std::chrono::milliseconds(1) != 0 && !m_context.path("time").empty()) {
-            const auto text =
-                (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
-            centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8,
-                    ColorRole::Cursor, 11);
+            if (isBox) {
+                centred(text, boxAt(replica), y, color, 11);
+            } else {
+                // Only the replicas that need attention stand out.
+                m_context.drawText({{m_rows.right - m_statusWidth + 4, y},
+                                    text,
+                                    color == ColorRole::Good ? ColorRole::Muted : color,
+                                    11},
+                                   m_statusWidth - 4);
+            }
         }
     }
 
@@ -363,25 +369,31 @@ private:
                             Typeface::Data},
                            m_left - m_context.body.x - 6);
         for (std::size_t column = 0; column < m_count; ++column) {
-            const auto& log = m_copies.replicas[column];
             const auto box = boxAt(column);
-            const auto& values = row.values[column];
-            Rect rect{box.x + 5, top, box.width - 10, height};
-            if (values.empty()) {
-                const bool known = m_copies.isKnown(log);
-                m_context.drawCell(
-                    rect, {known ? CellStyle::Variant::Empty : CellStyle::Variant::Unknown}, {},
-                    {});
+            drawValues(row, column, {box.x + 5, top, box.width - 10, height}, {0, m_line});
+        }
+    }
+
+    /// Draws a replica's values for a key. The first fills `rect`, and each further value is
+    /// shifted by `step`.
+    void drawValues(const ReplicaKey& key, std::size_t replica, Rect rect, Point step)
+    {
+        const auto& log = m_copies.replicas[replica];
+        const auto& values = key.values[replica];
+        if (values.empty()) {
+            const bool known = m_copies.isKnown(log);
+            m_context.drawCell(
+                rect, {known ? CellStyle::Variant::Empty : CellStyle::Variant::Unknown}, {}, {});
+        }
+        for (std::size_t line = 0; line < std::min(values.size(), key.lines); ++line) {
+            auto held = values[line];
+            if (line + 1 == key.lines && values.size() > key.lines) {
+                held.remark = m_context.vocabulary.translate(
+                    fmt::format("and {} more", values.size() - key.lines));
             }
-            for (std::size_t line = 0; line < std::min(values.size(), row.lines); ++line) {
-                auto held = values[line];
-                if (line + 1 == row.lines && values.size() > row.lines) {
-                    held.remark = m_context.vocabulary.translate(
-                        fmt::format("and {} more", values.size() - row.lines));
-                }
-                drawValue(held, log, row.key, rect);
-                rect.y += m_line;
-            }
+            drawValue(held, log, key.key, rect);
+            rect.x += step.x;
+            rect.y += step.y;
         }
     }
 
@@ -405,8 +417,11 @@ private:
             m_context.drawing.add(IconItem{
                 IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
-        centred(held.remark, rect.grown(5), rect.y + rect.height + 11,
-                held.state == ValueState::Hint ? ColorRole::Calm : ColorRole::Muted, 10);
+        if (showsRemarks()) {
+            centred(held.remark, rect.grown(m_rows.nodes.empty() ? 5 : 3),
+                    rect.y + rect.height + 11,
+                    held.state == ValueState::Hint ? ColorRole::Calm : ColorRole::Muted, 10);
+        }
     }
 
     void tell(const std::string& text, ColorRole color)
@@ -466,7 +481,7 @@ private:
         constexpr std::uint64_t furthest = 16;
         auto index = newest.last();
         const auto* entry = newest.at(index);
-        while (entry != nullptr && !isWrite(m_context.about, *entry)) {
+        while (entry != nullptr && !writesKey(m_context.about, *entry)) {
             entry = newest.last() - index < furthest ? newest.at(--index) : nullptr;
         }
         if (entry == nullptr) {
@@ -549,6 +564,8 @@ private:
     std::size_t m_count = 0; ///< the number of replicas that fit
     std::size_t m_foldedNodes = 0;
     double m_left = 0;
+    NodeRows m_rows{}; ///< without nodes if the board draws boxes
+    double m_statusWidth = 0;
     double m_pitch = 0;
     double m_gap = 0;
     double m_line = 0; ///< the height of one value, with its gap

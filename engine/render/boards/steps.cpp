@@ -419,7 +419,8 @@ void drawNumbersOfService(BoardContext& context, NodeId node,
 }
 
 /// Draws the services' values. Returns the first locked key, or an empty string.
-std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts, double top)
+std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts, double top,
+                               std::size_t lines)
 {
     const auto& body = context.body;
     const bool locks = CardValue(context, &context.about.parameters).satisfies("locks");
@@ -434,18 +435,22 @@ std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts
         }
         ++index;
     }
-    const StepColumns columns(context, facts.numbers.size(), busiest);
+    const auto count = facts.numbers.size();
+    const auto perLine = (count + lines - 1) / lines;
+    const StepColumns columns(context, perLine, busiest);
     index = 0;
     for (const auto& [node, numbers] : facts.numbers) {
-        if (index >= columns.first && index < columns.end && context.staging.shows(node)) {
-            auto place = columns.rect(index, top + 5, 0);
+        const auto column = index % perLine;
+        const auto line = index++ / perLine;
+        if (column >= columns.first && column < columns.end && context.staging.shows(node)) {
+            auto place =
+                columns.rect(column, top + 5 + stepNumbersHeight * static_cast<double>(line), 0);
             place.x -= 5;
             place.width += 10;
             drawNumbersOfService(context, node, numbers, place, locks);
         }
-        ++index;
     }
-    if (const auto rest = facts.numbers.size() - (columns.end - columns.first); rest > 0) {
+    if (const auto rest = perLine - (columns.end - columns.first); rest > 0) {
         context.drawText({{body.x + body.width - 20, top + 34},
                           "+" + withThousandsSeparators(rest),
                           ColorRole::Muted,
@@ -453,6 +458,15 @@ std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts
                          26);
     }
     return locked;
+}
+
+/// Returns the number of lines for the services' values: two if one line is too short and two
+/// suffice, and otherwise one.
+std::size_t linesOfServices(const BoardContext& context, std::size_t services)
+{
+    const auto perLine = static_cast<std::size_t>((context.body.width + stepGap) / minStepPitch);
+    const bool hasRoom = context.body.height >= 2 * stepNumbersHeight + minChainHeight;
+    return hasRoom && services > perLine && services <= 2 * perLine ? 2 : 1;
 }
 
 /// Draws the captions: the locked key, the counters that the card marks as warnings, and the reason
@@ -495,20 +509,33 @@ void drawCaptionsOfSteps(BoardContext& context, const SagaBoardData& facts,
 void drawSteps(BoardContext& context)
 {
     context.centreBody(stepNumbersHeight + 2.2 * minChainHeight);
-    const double room = context.body.height - stepNumbersHeight;
-    const auto maximum = static_cast<std::size_t>(std::clamp(room / minChainHeight, 1.0, 3.0));
-    const auto facts = sagaBoardDataOf(context, maximum);
+    const auto heightAbove = [&](std::size_t lines) {
+        return context.body.height - stepNumbersHeight * static_cast<double>(lines);
+    };
+    const auto bandsAbove = [&](std::size_t lines) {
+        return static_cast<std::size_t>(
+            std::clamp(heightAbove(lines) / minChainHeight, 1.0, context.isInLesson() ? 3.0 : 2.0));
+    };
+    auto facts = sagaBoardDataOf(context, bandsAbove(1));
     if (facts.chains.empty()) {
         drawProgressOfNodes(context);
         return;
     }
-    const double height = std::floor(room / static_cast<double>(facts.chains.size()));
+    const auto lines = linesOfServices(context, facts.numbers.size());
+    if (facts.chains.size() > bandsAbove(lines)) {
+        facts = sagaBoardDataOf(context, bandsAbove(lines));
+    }
+    // Outside lessons, a saga keeps its band's size while other sagas come and go.
+    const double room = heightAbove(lines);
+    const double height = std::floor(
+        room / static_cast<double>(context.isInLesson() ? facts.chains.size() : bandsAbove(lines)));
     for (std::size_t i = 0; i < facts.chains.size(); ++i) {
         SagaPainter(context, facts.chains[i], i, context.body.y + height * static_cast<double>(i),
                     height)
             .draw();
     }
-    drawCaptionsOfSteps(context, facts, drawNumbersOfSteps(context, facts, context.body.y + room));
+    drawCaptionsOfSteps(context, facts,
+                        drawNumbersOfSteps(context, facts, context.body.y + room, lines));
     std::vector<std::string> parts{context.vocabulary.translate("dashed: pending")};
     if (facts.hidden > 0) {
         parts.insert(

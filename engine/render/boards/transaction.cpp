@@ -60,6 +60,7 @@ private:
         const auto count = static_cast<double>(std::max<std::size_t>(1, m_nodes.size()));
         const double pitch = std::floor(std::min(78.0, (bottom - top) / count));
         const auto fitting = static_cast<std::size_t>(std::max(1.0, (pitch - 6) / minLane));
+        m_mayHaveLanes = fitting > 1 && !m_context.isInLesson();
         m_shown.resize(std::clamp<std::size_t>(m_count, 1, std::min(fitting, maxLanes)));
         std::ranges::sort(m_shown, {}, &TransactionSummary::number);
         if (pitch < 36) {
@@ -108,7 +109,8 @@ private:
             && ValueFormatter(m_context.about, &m_context.about.parameters).holds(third);
         const std::array titles{"vote", "pre-commit", "decision", "locks", "data"};
         const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0, 0.9, 1.3};
-        double x = m_left + (m_shown.size() > 1 ? labelWidth() + 5 : 0);
+        // The columns stay in place while concurrent transactions come and go.
+        double x = m_left + (m_shown.size() > 1 || m_mayHaveLanes ? labelWidth() + 5 : 0);
         const double room = m_context.body.x + m_context.body.width - x - arrowSpace
             - gap * (m_threePhases ? 4 : 3);
         for (std::size_t i = 0; i < titles.size(); ++i) {
@@ -138,7 +140,8 @@ private:
 
     [[nodiscard]] double labelWidth() const
     {
-        const auto widest = fmt::format("T{}", m_shown.back().number);
+        const auto widest = fmt::format(
+            "T{}", std::max<std::uint64_t>(m_shown.back().number, m_mayHaveLanes ? 88 : 0));
         return std::min(48.0, m_context.measure.width(widest, Typeface::UiBold, 11));
     }
 
@@ -578,6 +581,7 @@ private:
     std::vector<double> m_tops{};
     double m_left = 0;
     double m_height = 0; ///< the height of a cell
+    bool m_mayHaveLanes = false; ///< true if a row reserves room for the transactions' numbers
     bool m_threePhases = false;
     std::array<Rect, 5> m_columns{};
     std::array<bool, 4> m_signs{};

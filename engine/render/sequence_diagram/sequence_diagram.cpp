@@ -8,6 +8,7 @@
 #include "engine/render/timeline/timeline_frame.h"
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
+#include "engine/trace/formats/late_messages.h"
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"
 
@@ -38,6 +39,7 @@ public:
         for (const auto& [id, end] : m_events) {
             add(id, end);
         }
+        markLateMessages();
         leaveOutTheMiddle();
         addLanes();
         addFaults();
@@ -234,6 +236,22 @@ private:
         }
     }
 
+    void markLateMessages()
+    {
+        std::map<EventId, Row*> arrivals;
+        for (auto& row : m_diagram.rows) {
+            if (row.kind == Row::Kind::Message && row.outcome == Row::DeliveryOutcome::Arrived) {
+                arrivals.emplace(row.end, &row);
+            }
+        }
+        trace::formats::LateMessageFinder finder(m_trace);
+        for (const auto& [end, row] : arrivals) {
+            if (finder.read(end) && row->count == 1) {
+                row->lateRemark = m_vocabulary.translate("arrives late");
+            }
+        }
+    }
+
     void leaveOutTheMiddle()
     {
         const auto kept =
@@ -368,6 +386,46 @@ SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvent
                                   const Vocabulary& vocabulary)
 {
     return SequenceDiagramBuilder(trace, requested, vocabulary).read();
+}
+
+std::string sequenceLabelOf(const trace::Trace& trace, EventId id)
+{
+    using trace::Kind;
+    static const Vocabulary english;
+    const auto& about = trace.about();
+    const auto& event = trace[id];
+    if (trace::capabilitiesOf(about).readsLines) {
+        return {};
+    }
+    switch (event.kind) {
+    case Kind::Send:
+    case Kind::Duplicate:
+    case Kind::Deliver:
+    case Kind::Drop: {
+        // A label such as "yes" needs its type, because no round or colour explains the arrow.
+        auto label = labelOf(trace, id, english).text;
+        const bool lacksType = event.payload && !isClient(event.node) && !isClient(event.peer)
+            && !label.contains(event.payload->name());
+        return lacksType ? std::string(event.payload->name()) + ": " + label : label;
+    }
+    case Kind::Request:
+        return "requests: " + labelOf(trace, id, english).text;
+    case Kind::Reply:
+        return "result: " + labelOf(trace, id, english).text;
+    case Kind::Timer:
+        return event.tag < about.card.timers.size()
+            ? "the " + hyphenatedName(about.card.timers[event.tag]) + " timer fires"
+            : "a timer fires";
+    case Kind::Crash:
+    case Kind::Rule:
+    case Kind::Link:
+    case Kind::Clock:
+    case Kind::Disk:
+    case Kind::Cpu:
+        return landmarkLabel(about, event, 1, english);
+    default:
+        return {};
+    }
 }
 
 std::string textOf(const SequenceDiagram::Row& row)

@@ -69,6 +69,8 @@ struct SequenceDiagram
         EventId end{}; ///< where that message arrived or was lost; for a wait, its last event
         bool isGuess = false; ///< true if the message or its cause is a guess
         EventId lastInside{}; ///< for a wait, the last event before the instant at which it ends
+        /// Says that a message arrives after later rows, which a level arrow cannot show.
+        std::string lateRemark{};
     };
 
     /// An interval in which a node was down, paused or cut off, or in which a client waited.
@@ -97,6 +99,10 @@ void addPicture(SequenceDiagram&, const trace::Trace&, EventId last,
 
 /// Returns the row's text with its count: "room ×3".
 std::string textOf(const SequenceDiagram::Row&);
+
+/// Returns an event's label for a sequence diagram of a whole run, in English and in the words of
+/// the pictures. The label is empty if the event's own text serves, as for a note or a log's line.
+std::string sequenceLabelOf(const trace::Trace&, EventId);
 
 struct SequenceDrawOptions
 {

@@ -8,6 +8,7 @@
 #include <functional>
 #include <ostream>
 #include <span>
+#include <string>
 #include <string_view>
 
 namespace lightcone::trace::formats {
@@ -24,6 +25,9 @@ struct ExportRange
     Progress progress{};
     /// Called if the output has more characters than the target program reads by default.
     std::function<void(std::size_t written, std::size_t maximum)> onTooLong{};
+    /// Returns an event's label for a format that people read, or an empty text to get the
+    /// format's own. May be empty.
+    std::function<std::string(EventId)> labelOf{};
 };
 
 /// An export format for another program. All formats stream: their memory does not grow with the

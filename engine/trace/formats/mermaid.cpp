@@ -1,4 +1,5 @@
 #include "engine/describe/printable.h"
+#include "engine/trace/formats/late_messages.h"
 #include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/index.h"
@@ -9,6 +10,7 @@
 #include <array>
 #include <fmt/format.h>
 #include <map>
+#include <set>
 
 namespace lightcone::trace::formats {
 
@@ -23,6 +25,25 @@ bool beginsMermaidWord(std::string_view rest, bool isFirst)
     return rest.starts_with("style") || rest.starts_with("classDef") || rest.starts_with("\\n")
         || (isFirst
             && std::ranges::any_of(wraps, [&](auto word) { return rest.starts_with(word); }));
+}
+
+/// Says why a message is lost.
+std::string lossText(const Event& drop, const EventTextFormatter& formatter)
+{
+    if (isDeliveryUnknown(drop)) {
+        return formatter.detail(drop);
+    }
+    switch (static_cast<DropReason>(drop.detail)) {
+    case DropReason::Cut:
+        return "lost: the link is cut";
+    case DropReason::Down:
+        return "lost: the receiver is down";
+    case DropReason::Loss:
+    case DropReason::Rule:
+    case DropReason::Hand:
+        return "lost";
+    }
+    return "lost: " + formatter.detail(drop);
 }
 
 class MermaidWriter
@@ -52,6 +73,7 @@ public:
         for (const auto node : m_index.nodes()) {
             declare(node, isClient(node) ? "actor" : "participant");
         }
+        findLateMessages();
         auto done = forEachExported(*m_excerpt, *m_out,
                                     [this](EventId id, const Event& event) { line(id, event); });
         if (done && m_characters > maxMermaidCharacters && m_excerpt->onTooLong) {
@@ -112,34 +134,75 @@ private:
                         mermaidText(text)));
     }
 
+    void findLateMessages()
+    {
+        LateMessageFinder finder(*m_excerpt->trace);
+        for (auto id = m_excerpt->first; id <= m_excerpt->last; ++id.value) {
+            if (finder.read(id)) {
+                m_late.insert((*m_excerpt->trace)[id].cause);
+            }
+        }
+    }
+
+    [[nodiscard]] std::string givenLabelOf(EventId id) const
+    {
+        return m_excerpt->labelOf ? m_excerpt->labelOf(id) : std::string();
+    }
+
+    [[nodiscard]] std::string messageText(EventId id, const Event& event) const
+    {
+        const auto label = givenLabelOf(id);
+        return label.empty() ? m_formatter.payloadSummary(event) : label;
+    }
+
+    /// Writes what the departure of a message needs. A message is drawn at its Deliver or Drop
+    /// event, and here only if that event is not exported.
+    void departure(EventId id, const Event& event)
+    {
+        const auto& trace = *m_excerpt->trace;
+        const auto end = m_index.endOf(id);
+        const bool isCopy = event.kind == Kind::Duplicate;
+        if (!end || end > m_excerpt->last) {
+            arrow(event.node, "-)", event.peer,
+                  messageText(id, event) + (isCopy ? " (a copy, in flight)" : " (in flight)"));
+        } else if (m_excerpt->filter && !m_excerpt->filter(end, trace[end])) {
+            arrival(end, trace[end]);
+        } else if (m_late.contains(id)) {
+            note(event.node,
+                 fmt::format("{} to {} leaves now{}: {}", isCopy ? "a copy" : "a message",
+                             m_formatter.name(event.peer),
+                             trace[end].kind == Kind::Deliver ? ", and arrives late" : "",
+                             messageText(id, event)));
+        }
+    }
+
+    void arrival(EventId id, const Event& event)
+    {
+        const auto text = messageText(id, event) + (m_late.contains(event.cause) ? " (late)" : "");
+        if (event.kind == Kind::Drop) {
+            arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
+                  fmt::format("{} ({})", text, lossText(event, m_formatter)));
+        } else if (isInferred(*m_excerpt->trace, id)) {
+            arrow(event.peer, "-->>", event.node, text + " (inferred)");
+        } else {
+            arrow(event.peer, "->>", event.node, text);
+        }
+    }
+
     void line(EventId id, const Event& event)
     {
         switch (event.kind) {
         case Kind::Deliver:
-            if (isInferred(*m_excerpt->trace, id)) {
-                arrow(event.peer, "-->>", event.node,
-                      m_formatter.payloadSummary(event) + " (inferred)");
-            } else {
-                arrow(event.peer, "->>", event.node, m_formatter.payloadSummary(event));
-            }
+            arrival(id, event);
             noteLogLine(event);
             return;
         case Kind::Drop:
-            arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
-                  fmt::format("{} ({})", m_formatter.payloadSummary(event),
-                              m_formatter.detail(event)));
-            return;
-        case Kind::Send: {
+            return arrival(id, event);
+        case Kind::Send:
             noteLogLine(event);
-            // A message is drawn at its Deliver or Drop event. Draw it here only if the exported
-            // range has no such event.
-            const auto end = m_index.endOf(id);
-            if (!end || end > m_excerpt->last) {
-                arrow(event.node, "-)", event.peer,
-                      m_formatter.payloadSummary(event) + " (in flight)");
-            }
-            return;
-        }
+            return departure(id, event);
+        case Kind::Duplicate:
+            return departure(id, event);
         case Kind::Cut:
         case Kind::Heal:
             if (event.node && event.peer) {
@@ -151,10 +214,12 @@ private:
             return;
         case Kind::Write:
         case Kind::Sync:
-        case Kind::Duplicate:
             return; // a sequence diagram cannot show these events
+        case Kind::Act:
+            return; // a line of the scenario language; the following events show its effect
         default:
-            note(event.node, m_formatter.sentenceWithLogLine(event));
+            const auto label = givenLabelOf(id);
+            note(event.node, label.empty() ? m_formatter.sentenceWithLogLine(event) : label);
         }
     }
 
@@ -163,6 +228,7 @@ private:
     EventTextFormatter m_formatter;
     EventIndex m_index;
     std::map<NodeId, bool> m_declared;
+    std::set<EventId> m_late; ///< the Send or Duplicate of each late message
     std::size_t m_characters = 0;
 };
 

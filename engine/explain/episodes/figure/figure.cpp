@@ -2,6 +2,7 @@
 
 #include "engine/analysis/requests/requests.h"
 #include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/episodes/figure/needed_rounds.h"
 #include "engine/explain/episodes/overview.h"
 
 #include <boost/algorithm/string/replace.hpp>
@@ -78,9 +79,11 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace,
                 const trace::StateSource* states, const render::Vocabulary& vocabulary)
 {
     const auto text = formatRequest(story, trace, vocabulary);
-    Figure figure{text.title,
-                  {{text.outcome, {}, text.color}, {text.remarks}},
-                  render::sequenceDiagramOf(trace, story.diagramEvents, vocabulary)};
+    Figure figure{
+        text.title,
+        {{text.outcome, {}, text.color}, {text.remarks}},
+        render::sequenceDiagramOf(
+            trace, withNeededRounds(story.diagramEvents, trace, story.request.begin), vocabulary)};
     std::set<EventId> linked;
     const auto add = [&](RequestText::Paragraph part, render::ColorRole color) {
         for (const auto& link : part.links) {

@@ -144,8 +144,9 @@ private:
             const auto* head = row.outcome == Row::DeliveryOutcome::Lost ? "x"
                 : row.outcome == Row::DeliveryOutcome::InFlight          ? ")"
                                                                          : ">>";
+            const auto remark = row.lateRemark.empty() ? "" : " (" + row.lateRemark + ")";
             m_out += fmt::format("    p{}{}{}p{}: {}\n", from, row.isGuess ? "--" : "-", head, to,
-                                 within(std::abs(to - from), {text}));
+                                 within(std::abs(to - from), {text + remark}));
         } else if (row.node) {
             m_out += fmt::format("    Note over p{}: {}\n", from, within(1, {text}));
         } else {

@@ -71,7 +71,7 @@ std::string roundPeersText(const trace::RunInfo& about, const std::vector<NodeId
     constexpr std::array<std::string_view, 4> patterns{"", "{1}", "{1} and {2}",
                                                        "{1}, {2} and {3}"};
     if (nodes.size() >= patterns.size()) {
-        return vocabulary.counted(nodes.size(), "1 node", "{} nodes");
+        return vocabulary.translate(std::to_string(nodes.size()) + " nodes");
     }
     const auto nameAt = [&](std::size_t index) {
         return index < nodes.size() ? displayNameOf(about, nodes[index], vocabulary) : "";

@@ -142,6 +142,24 @@ std::string refusalFor(const std::string& reason, const Vocabulary& vocabulary)
         : vocabulary.translate("refused");
 }
 
+/// Names the epoch of a log entry that a message of a later epoch carries: "x=1 of term 2". That
+/// epoch decides whether the entry can be committed. Returns `text` for any other entry.
+std::string withOlderEpoch(std::string text, const describe::Value& entry,
+                           const describe::Value& message, const trace::RunInfo& about,
+                           const Vocabulary& vocabulary)
+{
+    const auto epoch = entryEpoch(entry);
+    const auto& state = about.card.state;
+    const auto field = state ? state->fieldWith(describe::Facet::Epoch) : std::nullopt;
+    if (epoch == 0 || epoch >= entryEpoch(message) || !field
+        || !stagingOf(vocabulary).showsField(state->fields[*field].name)) {
+        return text;
+    }
+    return fillNumbered(
+        vocabulary.translate("{1} of {2} {3}"),
+        {text, vocabulary.displayName(state->fields[*field].name), std::to_string(epoch)});
+}
+
 MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload, Channel channel,
                       const Vocabulary& vocabulary)
 {
@@ -162,6 +180,15 @@ MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload,
                            ? scope.fillTemplate(card->words, vocabulary)
                            : vocabulary.payloadSummary(payload, about.names()),
                        typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
+    for (const auto& round : about.card.pictures.rounds) {
+        const bool carriesEntries = round.request == payload.name() && !round.entries.empty();
+        if (const auto& entries = elementsOf(carriesEntries ? scope.find(round.entries) : nullptr);
+            !entries.empty()) {
+            label.text =
+                withOlderEpoch(std::move(label.text), entries.back(), value, about, vocabulary);
+            break;
+        }
+    }
     if (card == nullptr && channel == Channel::Reply && label.text == "done") {
         label.text = vocabulary.translate(label.text);
     }

@@ -4,6 +4,7 @@
 #include "engine/describe/text.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/trace/card_rows.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <array>
@@ -171,6 +172,9 @@ std::string ValueFormatter::formatValue(const Value& value, const Vocabulary& vo
     }
     if (held.kind() == ShapeKind::Enum) {
         return vocabulary.displayName(held.name());
+    }
+    if (held.kind() == ShapeKind::Instant) {
+        return trace::durationText(held.asInstant() - Instant{});
     }
     if (held.kind() == ShapeKind::Record) {
         if (auto command = commandIn(held, vocabulary)) {

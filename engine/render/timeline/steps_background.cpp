@@ -12,7 +12,7 @@ using trace::Kind;
 bool BackgroundTraffic::isUnderLoad(EventId id) const
 {
     constexpr std::size_t many = 12; // requests per second
-    const auto& requests = m_frame.index.requests();
+    const auto& requests = m_frame.index.loadRequests();
     const auto count = TimelineIndex::indexRangeOf(requests, {}, id).second;
     // An imported log never counts as under load, because each of its lines should be shown.
     return count >= many && !trace::capabilitiesOf(m_frame.trace.about()).readsLines
@@ -43,13 +43,31 @@ bool BackgroundTraffic::isForSampledRequest(EventId id) const
 {
     constexpr std::size_t oneIn = 8;
     constexpr int maxAsked = 6;
-    const auto& requests = m_frame.index.requests();
+    const auto& requests = m_frame.index.loadRequests();
     auto place = TimelineIndex::indexRangeOf(requests, {}, id).second / oneIn * oneIn;
     for (int asked = 0; place > 0 && asked < maxAsked; place -= oneIn, ++asked) {
         const EventId request(requests[place - 1]);
         const auto reply = m_frame.index.replyOf(request);
         if ((!reply || reply >= id)
             && trace::belongsToRequest(m_frame.trace, id, m_frame.trace[request].request)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool BackgroundTraffic::isForUsersRequest(EventId id) const
+{
+    constexpr std::size_t maxAsked = 64;
+    const auto& trace = m_frame.trace;
+    const auto& requests = m_frame.index.usersRequests();
+    const auto count = TimelineIndex::indexRangeOf(requests, {}, id).second;
+    for (auto place = count; place > 0 && place + maxAsked > count; --place) {
+        const EventId request(requests[place - 1]);
+        const auto reply = m_frame.index.replyOf(request);
+        // A round's slower replies arrive after the response.
+        if ((!reply || trace[id].at - trace[reply].at < std::chrono::seconds(1))
+            && trace::belongsToRequest(trace, id, trace[request].request)) {
             return true;
         }
     }
@@ -65,7 +83,7 @@ bool BackgroundTraffic::contains(EventId id) const
         return false;
     }
     if (event.kind == Kind::Note) {
-        return isClient(event.node) || isCommon(id);
+        return (isClient(event.node) || isCommon(id)) && !isForUsersRequest(id);
     }
     if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
         const auto sent = event.cause ? m_frame.trace[event.cause].kind : Kind::Gap;
@@ -84,7 +102,8 @@ bool BackgroundTraffic::contains(EventId id) const
     const auto [known, isNew] = m_known.try_emplace(id, false);
     if (isNew) {
         const bool ofClient = isClient(event.node) && event.kind != Kind::Reply;
-        known->second = (ofClient || isCommon(id)) && !isForSampledRequest(id);
+        known->second =
+            (ofClient || isCommon(id)) && !isForSampledRequest(id) && !isForUsersRequest(id);
     }
     return known->second;
 }

@@ -31,7 +31,7 @@ std::vector<EventId> messagesBefore(const TimelineFrame& frame, EventId first)
     return messages;
 }
 
-/// Loads the log changes of the steps, for their labels. Steps under load are skipped, because
+/// Loads the log changes of the steps, for their labels. The steps of a load are skipped, because
 /// replaying their states is too slow. Lessons are skipped, because their boxes show no log
 /// entries.
 void readLogChanges(const TimelineFrame& frame, const BackgroundTraffic& background,
@@ -42,7 +42,8 @@ void readLogChanges(const TimelineFrame& frame, const BackgroundTraffic& backgro
     }
     std::vector<EventId> steps;
     std::ranges::copy_if(events, std::back_inserter(steps), [&](EventId id) {
-        return trace::isStep(frame.trace[id]) && !background.isUnderLoad(id);
+        return trace::isStep(frame.trace[id])
+            && (!background.isUnderLoad(id) || background.isForUsersRequest(id));
     });
     frame.index.logChanges().read(frame.trace, *frame.options.states, steps);
 }

@@ -49,7 +49,8 @@ AxisEvents chooseAxisEvents(const TimelineFrame&, const StepAxisView&, std::size
 
 /// Decides which events are background traffic. Under load, a label on every message would be
 /// noise, so only every eighth request and all rare events are labelled in full. The rest is drawn
-/// as thin lines that take little space.
+/// as thin lines that take little space. A request that the user sent is no load, and is always
+/// drawn in full.
 class BackgroundTraffic
 {
 public:
@@ -59,6 +60,7 @@ public:
     }
 
     [[nodiscard]] bool isUnderLoad(EventId) const;
+    [[nodiscard]] bool isForUsersRequest(EventId) const;
     [[nodiscard]] bool contains(EventId) const;
 
 private:

@@ -40,6 +40,9 @@ void TimelinePanel::connectTo(WindowCommands& commands)
         m_view->canvas().centreOn(m_shared.cursor.instant());
     });
 
+    connect(&m_view->canvas(), &panels::timeline::Canvas::viewChanged, this,
+            [this] { m_stage.setShowsMessages(!m_view->canvas().showsOverview()); });
+
     const auto* filter = &m_panels.filter();
     connect(filter, &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });

@@ -77,24 +77,26 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         TextbookCase{"election",
                      "cluster raft nodes=5 seed=1\nuntil any(role == leader) within 2s\nrun 15ms\n",
-                     {"RequestVote, term 1", "✓ 3 of 5 votes", "candidate", "votes n3", "leader",
-                      "AppendEntries no-op"}},
-        TextbookCase{"write",
-                     "cluster raft nodes=3 seed=1\nuntil any(role == leader) within 2s\nrun "
-                     "30ms\nrequest put x 1\n"
-                     "until replied within 1s\nrun 5ms\n",
-                     {"AppendEntries x=1", "✓ on 2 of 3 nodes", "x=1", "commits x=1", "done"}},
+                     {"RequestVote, term 1", "n3 wins with 3 of 5 votes", "candidate", "votes n3",
+                      "leader", "AppendEntries no-op"}},
+        TextbookCase{
+            "write",
+            "cluster raft nodes=3 seed=1\nuntil any(role == leader) within 2s\nrun "
+            "30ms\nrequest put x 1\n"
+            "until replied within 1s\nrun 5ms\n",
+            {"AppendEntries x=1", "n3 commits with 2 of 3 nodes", "x=1", "commits x=1", "done"}},
         TextbookCase{
             "decree",
             "cluster paxos mode=single nodes=3 seed=1\nrun 1ms\nrequest propose green from c1 to "
             "n1\n"
             "until replied within 1s\nrun 5ms\n",
             {"Prepare 1", "promises 1", "Accept 1: green", "accepts 1: green", "learns green"}},
-        TextbookCase{"commit",
-                     "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
-                     "b=100\"\nrun 1ms\n"
-                     "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
-                     {"take 10 from a", "Prepare T1", "✓ 2 of 2 votes", "T1: yes", "Commit T1"}},
+        TextbookCase{
+            "commit",
+            "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
+            "b=100\"\nrun 1ms\n"
+            "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
+            {"take 10 from a", "Prepare T1", "p1 and p2 agree", "T1: in doubt", "Commit T1"}},
         TextbookCase{"compensation",
                      "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
                      "within 1s\nrun 2ms\n",
@@ -105,9 +107,10 @@ INSTANTIATE_TEST_SUITE_P(
                      "request put x 1 from c1 to n1\nuntil replied within 1s\nrun 5ms\nrequest get "
                      "x from c1 to n2\n"
                      "until replied within 1s\nrun 5ms\n",
-                     {"Write x=1", "✓ on 2 of 3 replicas", "Read x", "value 1"}},
-        TextbookCase{"heldVote", heldVote, {"1 of 2 votes, needs p2"}},
-        TextbookCase{"stalledCommit", stalledCommit, {"on 1 of 3 nodes, needs 2"}}),
+                     {"Write x=1", "n1 has 2 of 3 acknowledgements", "Read x", "value 1"}},
+        TextbookCase{"heldVote", heldVote, {"tm1 has 1 of the 2 votes it needs"}},
+        TextbookCase{
+            "stalledCommit", stalledCommit, {"n1 has 1 of the 2 acknowledgements it needs"}}),
     testing::PrintToStringParamName());
 
 TEST(DiagramOfARun, TheCardOfAWaitingNodeSaysWhatIsMissing)
@@ -122,11 +125,11 @@ constexpr const char* slowDisks =
     "cluster raft nodes=3 seed=3 sync=10ms latency=2ms\nuntil any(role "
     "== leader)\nrun 60ms\nrequest put x 1 to leader\n";
 
-TEST(DiagramOfARun, AnAbandonedRoundClaimsOnlyWhatItsNodeHasCounted)
+TEST(DiagramOfARun, ACrashInterruptsARoundBeforeItsRepliesAreLost)
 {
     const FreeRun run(std::string(slowDisks) + "run 25ms\ncrash leader\nrun 5ms\n");
     const auto drawing = figureOfRun(run);
-    EXPECT_THAT(allTexts(drawing), testing::Contains("abandoned: 1 of 3 counted"));
+    EXPECT_THAT(allTexts(drawing), testing::Contains(testing::StartsWith("interrupted")));
     std::vector<double> crosses;
     double crash = 0;
     for (const auto& item : drawing.items) {
@@ -146,7 +149,7 @@ TEST(DiagramOfARun, ARoundThatEndsBeforeItsFirstMessageIsNotNamed)
 {
     const FreeRun run(std::string(slowDisks) + "run 7ms\ncrash leader\nrun 5ms\n");
     EXPECT_THAT(allTexts(figureOfRun(run)),
-                testing::Each(testing::Not(testing::StartsWith("abandoned"))));
+                testing::Each(testing::Not(testing::StartsWith("interrupted"))));
 }
 
 TEST(DiagramOfARun, ARangeHasTheMessagesAndRoundsThatBeganBeforeIt)
@@ -222,7 +225,7 @@ TEST(DiagramOfARun, TheTimeAxisHasTheSameRoundsAndBoxesWhereTheyFit)
                       "c1 to n1\nuntil replied within 1s\n");
     EXPECT_THAT(
         allTexts(figureOfRun(run, FigureAxis::Time)),
-        testing::IsSupersetOf({"Prepare 1: ✓ 2 of 3 promise", "promises 1", "accepts 1: blue"}));
+        testing::IsSupersetOf({"Prepare 1: n1 and n2 promise", "promises 1", "accepts 1: blue"}));
 }
 
 TEST(DiagramOfClient, ARetryAfterABackOffLeavesWhenItIsSent)

@@ -1,4 +1,5 @@
 #include "engine/analysis/rounds/round_messages.h"
+#include "engine/trace/card_evaluator.h"
 #include "tests/support/random_runs.h"
 #include "tests/support/seeds.h"
 
@@ -44,6 +45,12 @@ bool countsByPaper(const node::Payload& payload, const std::string& kind, std::u
         return kind == "acceptances" && field("ballot") == epoch && field("first") <= number
             && number <= field("last");
     }
+    if (kind == "seal") {
+        return type == "Sealed" && field("epoch") == number;
+    }
+    if (kind == "confirm") {
+        return type == "Confirmed" && field("saga") == number;
+    }
     if (kind == "copies") {
         return type == "Ack" && field("match") >= number;
     }
@@ -80,9 +87,12 @@ std::size_t expectCountsOfThePapers(const trace::Trace& trace)
         for (const auto& reply : round.replies) {
             counted.insert(reply.peer);
         }
+        counted.erase(round.node);
         EXPECT_EQ(counted, recount) << round.card->name << " from #" << round.begin.value;
-        // A primary no longer needs a backup that has left its view.
-        EXPECT_TRUE(!isWon || round.card->name == "copies" || round.countAt(last) >= round.quorum)
+        // A primary no longer needs a backup that has left its view, and a monitor stops waiting
+        // for seals at its deadline.
+        EXPECT_TRUE(!isWon || round.card->name == "copies" || round.card->name == "seal"
+                    || round.countAt(last) >= round.quorum)
             << round.card->name << " from #" << round.begin.value;
     }
     return all.size();
@@ -109,6 +119,136 @@ TEST_P(RoundsOfEachProtocol, HaveTheCountsOfARecount)
 
 INSTANTIATE_TEST_SUITE_P(Sizes, RoundsOfEachProtocol, testing::ValuesIn(test::sizedClusters()),
                          testing::PrintToStringParamName());
+
+/// Returns the nodes in a set, or the keys of a map whose values pass the test.
+std::set<NodeId> nodesOfField(const describe::Value* field,
+                              const std::function<bool(const describe::Value&)>& passes = {})
+{
+    std::set<NodeId> nodes;
+    const auto& parts = trace::elementsOf(field);
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        if (parts[i].kind() == describe::ShapeKind::Node && (!passes || passes(parts[i + 1]))) {
+            nodes.insert(parts[i].asNode());
+        }
+    }
+    return nodes;
+}
+
+/// Returns the nodes that the owner's own state counts for an open round; nullopt for a kind of
+/// round that this oracle does not know.
+std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, const Round& round,
+                                               const trace::NodeState& owner)
+{
+    const trace::CardEvaluator state(about, owner);
+    const auto& kind = round.card->name;
+    const auto in = [&](const char* map, const char* field) {
+        return state.find(fmt::format("{}.{}.{}", map, round.number, field));
+    };
+    if (state.find("transactions") != nullptr && kind != "preCommit") {
+        auto nodes = nodesOfField(in("transactions", "parts"), [&](const describe::Value& part) {
+            return trace::CardEvaluator(about, &part)
+                .holds(kind == "votes" ? "vote!=none" : "acknowledged");
+        });
+        std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
+        return nodes;
+    }
+    if (kind == "votes" || kind == "preVotes" || kind == "promises") {
+        return nodesOfField(state.find("votes"));
+    }
+    if (kind == "acceptances") {
+        return nodesOfField(in("tallies", "acceptors"));
+    }
+    if (kind == "readQuorum" || kind == "writeQuorum") {
+        return nodesOfField(in("operations", kind == "readQuorum" ? "found" : "acks"));
+    }
+    if (kind != "entry" && kind != "copies") {
+        return std::nullopt;
+    }
+    auto nodes = nodesOfField(
+        state.find(kind == "entry" ? "matchIndex" : "followers"), [&](const auto& progress) {
+            return (kind == "entry" ? progress : *progress.find("match")).asUInt() >= round.number;
+        });
+    std::erase_if(nodes, [&](NodeId id) {
+        return id == round.node || !std::ranges::contains(round.voters, id);
+    });
+    if (kind == "copies" || !state.holds("parameters.grouped")
+        || state.find("written")->asUInt() >= round.number) {
+        nodes.insert(round.node);
+    }
+    return nodes;
+}
+
+/// Compares the open rounds with their owners' states after some steps. Returns how many rounds
+/// were compared.
+std::size_t expectCountsOfTheStates(const trace::Trace& trace, const trace::StateSource& states)
+{
+    constexpr std::size_t maxSteps = 30;
+    std::vector<EventId> steps;
+    trace::forEach(trace, EventId(1), EventId(trace.size()),
+                   [&](EventId id, const trace::Event& event) {
+                       if (trace::isStep(event)
+                           && std::ranges::contains(markedRoundsBetween(trace, id, id), event.node,
+                                                    &Round::node)) {
+                           steps.push_back(id);
+                       }
+                   });
+    std::size_t compared = 0;
+    for (std::size_t i = 0; i < steps.size(); i += 1 + steps.size() / maxSteps) {
+        const auto state = states.at(steps[i]);
+        for (const auto& round : markedRoundsBetween(trace, steps[i], steps[i])) {
+            const auto expected = round.end
+                ? std::nullopt
+                : countedByState(trace.about(), round, *state.node(round.node));
+            if (expected) {
+                EXPECT_THAT(round.countedAt(steps[i]), testing::ElementsAreArray(*expected))
+                    << round.card->name << " from #" << round.begin.value << " at #"
+                    << steps[i].value;
+                ++compared;
+            }
+        }
+    }
+    return compared;
+}
+
+class RoundsUnderFaults : public testing::TestWithParam<test::SizedCluster>
+{
+};
+
+TEST_P(RoundsUnderFaults, CountWhatTheirOwnersStatesCount)
+{
+    std::size_t compared = 0;
+    for (std::uint64_t seed = 1; seed <= test::scaledSeeds(4); ++seed) {
+        SCOPED_TRACE(seed);
+        const auto opening = fmt::format("cluster {} seed={} clients=2\n", GetParam().line, seed);
+        const auto members = test::recordText(opening + "run 1ms\n").trace->about().members;
+        Dice dice(seed);
+        auto faults = fmt::format("load loop=open rate=15/s keys=3 {}\n", GetParam().load);
+        for (const auto* fault : {"disk {} slow=30ms", "isolate {}", "isolate {}",
+                                  "disk {} replace", "heal", "crash {} for 100ms"}) {
+            const auto& member = members[1 + dice.below(members.size() - 1)];
+            faults += fmt::format("run {}ms\n", 100 + dice.below(150))
+                + fmt::format(fmt::runtime(fault), member.name) + "\n";
+        }
+        const auto timed = test::recordText(opening + faults + "run 300ms\n");
+        compared += expectCountsOfTheStates(*timed.trace, *timed.states);
+        const auto manual = test::randomManualRun(GetParam(), seed, 40).back();
+        compared += expectCountsOfTheStates(*manual.trace, *manual.states);
+    }
+    EXPECT_GT(compared, 0U);
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Kinds, RoundsUnderFaults,
+    testing::Values(
+        test::SizedCluster{"raft", "raft nodes=5"},
+        test::SizedCluster{"batching", "raft nodes=3 grouped=true"},
+        test::SizedCluster{"paxos", "paxos nodes=5"},
+        test::SizedCluster{"decree", "paxos mode=single nodes=5", R"(mix="propose:1")"},
+        test::SizedCluster{"commit", "two_phase_commit participants=3",
+                           R"(mix="{transact [write a 1, write b 1]}:1" values=unique)"},
+        test::SizedCluster{"primary", "replication nodes=3"},
+        test::SizedCluster{"sloppy", "replication strategy=quorum nodes=5 n=3 sloppy=true"}),
+    testing::PrintToStringParamName());
 
 struct RoundsOfRun
 {
@@ -141,7 +281,7 @@ struct RoundsOfRun
     std::vector<EventId> events;
 };
 
-TEST(Rounds, AreOpenWonRefusedOrAbandoned)
+TEST(Rounds, AreOpenWonRefusedOrInterrupted)
 {
     using testing::ElementsAre;
     const std::string cluster =
@@ -152,7 +292,7 @@ TEST(Rounds, AreOpenWonRefusedOrAbandoned)
                 ElementsAre(RoundOutcome::Won));
     EXPECT_THAT(RoundsOfRun(held).outcomesOf("votes"), ElementsAre(RoundOutcome::Open));
     EXPECT_THAT(RoundsOfRun(held + "crash tm1\n").outcomesOf("votes"),
-                ElementsAre(RoundOutcome::Abandoned));
+                ElementsAre(RoundOutcome::Interrupted));
     EXPECT_THAT(RoundsOfRun(cluster + "request transfer a b 500\nrun 60ms\n").outcomesOf("votes"),
                 ElementsAre(RoundOutcome::Refused));
 }

@@ -8,7 +8,7 @@
 namespace lightcone::render {
 
 StageLayout layOutPictures(const trace::RunInfo& about, double width, double height,
-                           const Staging* staging)
+                           const Staging* staging, double nodesShare)
 {
     constexpr double margin = 8;
     const Rect all{0, 0, width, height};
@@ -23,12 +23,18 @@ StageLayout layOutPictures(const trace::RunInfo& about, double width, double hei
     // Without the timeline, a lesson's board is under the nodes, where it has the whole width.
     const bool isHigh = staging != nullptr && !staging->timelinePicture && height >= 560;
     if (beside && !isHigh) {
-        const double nodes = std::round(width * 0.49);
+        const double nodes = std::round(width * nodesShare);
         return {{0, 0, nodes, height},
                 {nodes, margin, width - nodes - margin, height - 2 * margin}};
     }
     const double nodes = std::round(height * 0.5);
     return {{0, 0, width, nodes}, {margin, nodes, width - 2 * margin, height - nodes - margin}};
+}
+
+double nodesShareForActing(double width)
+{
+    constexpr double roomyWidth = 664;
+    return std::clamp(roomyWidth / std::max(1.0, width), 0.6, 0.64);
 }
 
 StageLayout layOutStage(const trace::RunInfo& about, double width, double height,

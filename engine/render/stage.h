@@ -19,7 +19,12 @@ StageLayout layOutStage(const trace::RunInfo&, double width, double height,
                         const Staging* staging = nullptr);
 
 /// Like layOutStage(), but without the gauges, which the window places itself.
-StageLayout layOutPictures(const trace::RunInfo&, double width, double height, const Staging*);
+/// `nodesShare` is the nodes' share of the width if the board is beside them.
+StageLayout layOutPictures(const trace::RunInfo&, double width, double height, const Staging*,
+                           double nodesShare = 0.49);
+
+/// Returns the nodes' share of the width for a user who acts on the cluster.
+double nodesShareForActing(double width);
 
 /// Draws the nodes, their main board and a lesson's gauges into one drawing.
 Drawing drawStage(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,

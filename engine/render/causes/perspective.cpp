@@ -86,44 +86,4 @@ Perspective perspectiveOf(const TimelineIndex& index, const trace::StateSource& 
     return seen;
 }
 
-void drawStateAges(Drawing& drawing, const Perspective& seen, const TopologyLayout& layout,
-                   const TopologyOptions& options, const TextMeasure& measure)
-{
-    const auto& words = options.vocabulary;
-    const auto drawPlate = [&](NodeId node, const std::string& text, bool isObserver) {
-        const auto* card = layout.find(node);
-        if (card == nullptr) {
-            return;
-        }
-        const double size = 10.5 * std::clamp(layout.scale, 1.0, 1.5);
-        const double bottom = card->y + card->height;
-        const auto label = fitText(measure,
-                                   {{card->centre().x, bottom + 0.75 * size},
-                                    text,
-                                    isObserver ? ColorRole::Background : ColorRole::Cursor,
-                                    size,
-                                    Typeface::UiBold,
-                                    Align::Centre},
-                                   card->width + 8);
-        const HitTarget target{HitTarget::Kind::Node, {}, node};
-        const double width = textBounds(measure, label).width + 12;
-        drawing.add(RectItem{{label.at.x - width / 2, bottom - 0.3 * size, width, 1.4 * size},
-                             0.7 * size,
-                             {isObserver ? ColorRole::Cursor : ColorRole::Panel},
-                             true,
-                             {ColorRole::Cursor, 1},
-                             true},
-                    target);
-        drawing.add(label, target);
-    };
-    drawPlate(seen.observer, words.translate("seen from here"), true);
-    for (const auto& [node, instant] : seen.asOf) {
-        drawPlate(node,
-                  instant ? fillPlaceholders(words.translate("as of {} ago"),
-                                             {trace::durationText(seen.state.now - *instant)})
-                          : words.translate("no news yet"),
-                  false);
-    }
-}
-
 } // namespace lightcone::render

@@ -39,8 +39,4 @@ bool supportsPerspectives(const trace::RunInfo&);
 Perspective perspectiveOf(const TimelineIndex&, const trace::StateSource&, NodeId observer,
                           const trace::ClusterState& actual);
 
-/// Marks the observer's card, and writes the age of its state on each other member's card.
-void drawStateAges(Drawing&, const Perspective&, const TopologyLayout&, const TopologyOptions&,
-                   const TextMeasure&);
-
 } // namespace lightcone::render

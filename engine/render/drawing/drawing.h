@@ -113,6 +113,7 @@ struct HitTarget
         Wall, ///< the wall between the sides of a partition
         Region, ///< `count` is the index among the run's regions
         Choice, ///< a possible next event in manual stepping; `count` is its index in the list
+        Restart, ///< the button that restarts or starts `node`
     };
     Kind kind = Kind::None;
     EventId event{}; ///< for a Message: its Send

@@ -54,17 +54,21 @@ public:
             {legendSampleWidth / 2, base}, words, color, 10.5, Typeface::Ui, Align::Centre});
     }
 
-    void pill(const std::string& text, const Fill& fill, const Stroke& border, ColorRole color)
+    void disc(const Fill& fill, const Stroke& border, double radius = 9)
     {
-        const double width = m_measure.width(text, Typeface::UiBold, 10.5) + 18;
-        const Rect rect{(legendSampleWidth - width) / 2, middle - 9, width, 18};
-        add(RectItem{rect, 9, fill, true, border, true});
-        add(TextItem{{legendSampleWidth / 2, middle + 3.8},
-                     text,
-                     color,
-                     10.5,
-                     Typeface::UiBold,
-                     Align::Centre});
+        add(EllipseItem{{legendSampleWidth / 2, middle}, radius, radius, fill, true, border, true});
+    }
+
+    void message(double x, ColorRole color, bool isHollow)
+    {
+        add(LineItem{{x - 18, middle}, {x, middle}, {color, 4, Dash::Solid, 0.35}});
+        add(EllipseItem{{x, middle},
+                        5.5,
+                        5.5,
+                        {isHollow ? ColorRole::Panel : color},
+                        true,
+                        {color, 1.8},
+                        true});
     }
 
     void link(const Stroke& stroke, bool arrow = false)
@@ -109,7 +113,7 @@ void explainCards(LegendSampleBuilder& samples, const node::Card& card, const Le
     const auto& state = *card.state;
     if (const auto roles = rolesInCharge(state, words.terms); !roles.empty()) {
         samples.next(fillPlaceholders(words.authority, {roles}));
-        samples.card({ColorRole::Strong, 2.6});
+        samples.disc({ColorRole::Strong}, {ColorRole::Strong, 2.6});
     }
     const auto& staging = stagingOf(words.terms);
     if (const auto epoch = state.fieldWith(Facet::Epoch);
@@ -124,8 +128,8 @@ void explainCards(LegendSampleBuilder& samples, const node::Card& card, const Le
         && staging.shows("timers")) {
         const Point centre{legendSampleWidth / 2, middle};
         samples.next(words.timer);
-        samples.add(ArcItem{centre, 5, 0, 360, {ColorRole::Faint, 2.2, Dash::Solid, 0.25}});
-        samples.add(ArcItem{centre, 5, 0, 240, {ColorRole::Cursor, 2.2}});
+        samples.disc({ColorRole::Raised}, {ColorRole::Faint, 1.1}, 8);
+        samples.add(ArcItem{centre, 11.5, 0, 240, {ColorRole::Cursor, 2.4}});
     }
 }
 
@@ -138,15 +142,23 @@ void explainMessages(LegendSampleBuilder& samples, const node::Card& card, const
     samples.next(words.dataPath);
     samples.link({ColorRole::Faint, 1.4, Dash::Solid, 0.75}, true);
     samples.next(words.message);
-    samples.pill("Ping", {ColorRole::Calm}, {ColorRole::Calm, 0}, ColorRole::Panel);
+    samples.message(30, ColorRole::Calm, false);
+    samples.message(68, ColorRole::Calm, true);
     samples.next(words.refusal);
-    samples.pill(words.terms.translate("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0},
-                 ColorRole::Panel);
+    samples.message(50, ColorRole::Bad, true);
+    samples.next(words.choice);
+    samples.disc({ColorRole::Calm}, {ColorRole::Calm, 0});
+    samples.text("1", ColorRole::Panel);
+    samples.next(words.traffic);
+    samples.link({ColorRole::Faint, 1, Dash::Solid, 0.25});
+    for (const double x : {14, 38, 62}) {
+        samples.add(LineItem{{x, middle + 3}, {x + 9, middle + 3}, {ColorRole::Calm, 3}});
+    }
     if (std::ranges::contains(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
         && stagingOf(words.terms).shows("heartbeats") && stagingOf(words.terms).messages.all) {
         samples.next(words.heartbeat);
         samples.link({ColorRole::Faint, 1, Dash::Solid, 0.25});
-        samples.dot(legendSampleWidth / 2, ColorRole::Faint, 3, 0.55);
+        samples.dot(legendSampleWidth / 2, ColorRole::Faint, 4.5);
     }
     if (card.state && card.state->fieldWith(Facet::Level) && !card.state->fieldWith(Facet::Log)) {
         samples.next(words.stream);
@@ -158,16 +170,16 @@ void explainMessages(LegendSampleBuilder& samples, const node::Card& card, const
         samples.mark(IconKind::MessageLost, 9, ColorRole::Bad, 53);
     }
     samples.next(words.lost);
-    samples.pill("× Ping", {ColorRole::Panel}, {ColorRole::Bad, 1.3, Dash::Dashed}, ColorRole::Bad);
+    samples.mark(IconKind::MessageLost, 11, ColorRole::Bad);
     samples.next(words.held);
-    samples.pill("Ping", {ColorRole::Panel}, {ColorRole::Calm, 1.2, Dash::Dashed}, ColorRole::Calm);
+    samples.disc({ColorRole::Panel}, {ColorRole::Calm, 1.8, Dash::Dotted}, 5.5);
 }
 
 void explainFaults(LegendSampleBuilder& samples, const LegendTexts& words)
 {
     samples.next(words.partition);
     samples.add(RectItem{{12, 1, 30, 24}, 0, {ColorRole::Owner1, 0.11}});
-    samples.add(LineItem{{42, 1}, {42, 25}, {ColorRole::Bad, 4.5}});
+    samples.add(LineItem{{42, 1}, {42, 25}, {ColorRole::Bad, 3}});
     samples.next(words.cut);
     samples.link({ColorRole::Bad, 1.5, Dash::Dashed});
     samples.mark(IconKind::Cut, 18, ColorRole::Bad);
@@ -215,7 +227,7 @@ std::vector<LegendEntry> legendEntries(const trace::RunInfo& about, const Legend
     explainMessages(samples, about.card, words);
     explainFaults(samples, words);
     samples.next(words.highlighted);
-    samples.add(RectItem{{9.5, 0.5, 65, 25}, 8, {}, false, {ColorRole::Cursor, 2.5}, true});
+    samples.add(RectItem{{8, 0, 68, 26}, 9, {ColorRole::Cursor, 0.36}});
     samples.card({ColorRole::Faint, 1.1});
     samples.next(words.covered);
     samples.add(RectItem{{16, middle - 8, 52, 16}, 3, {ColorRole::Line, 0.7}});

@@ -14,12 +14,14 @@ namespace lightcone::render {
 /// term.
 struct LegendTexts
 {
-    std::string authority = "A thick border: {}";
+    std::string authority = "Filled, or with a thick border: {}";
     std::string epoch = "The node's {}";
     std::string timer = "The time until its timer fires";
     std::string client = "A client, with its last request and response";
     std::string dataPath = "The data path";
-    std::string message = "A message in flight";
+    std::string message = "A message in flight, and a reply";
+    std::string choice = "The number of a choice in manual stepping";
+    std::string traffic = "At real-time speed: more dashes for more messages";
     std::string refusal = "A refusal";
     std::string heartbeat = "A heartbeat";
     std::string stream = "Many requests: fresh, waiting, waiting for long";

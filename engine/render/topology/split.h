@@ -17,4 +17,9 @@ std::optional<PartitionSides> splitAlong(const TopologyLayout&, Point from, Poin
 /// Returns the scenario line for a partition: "partition {n1 n2} {n3}".
 std::string partitionLine(const trace::RunInfo&, const PartitionSides&);
 
+/// Returns the scenario lines for a wall that the user has drawn. A `partition` line heals the
+/// links within each side, but a wall keeps all earlier cuts.
+std::vector<std::string> wallLines(const trace::RunInfo&, const trace::ClusterState&,
+                                   const PartitionSides&);
+
 } // namespace lightcone::render

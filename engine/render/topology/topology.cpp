@@ -4,7 +4,9 @@
 #include "engine/render/topology/topology_fold.h"
 
 #include <algorithm>
+#include <list>
 #include <string>
+#include <utility>
 
 namespace lightcone::render {
 
@@ -31,43 +33,22 @@ void drawHeader(Drawing& drawing, const CardContext& context)
     }
 }
 
-/// Draws a lesson's marks. Each mark is a ring around a node's card, with a tag on the top border.
-void drawMarks(LinkCanvas& wiring)
+/// Draws the hint at the top, where it covers nothing.
+void drawHint(LinkCanvas& canvas)
 {
-    const auto& context = wiring.context;
-    std::map<NodeId, Gauge> marks;
-    for (const auto& gauge : context.options.gauges) {
-        if (gauge.kind == GaugeKind::Mark && wiring.layout.find(gauge.node) != nullptr) {
-            const auto [mark, isFirst] = marks.try_emplace(gauge.node, gauge);
-            mark->second.text += isFirst ? "" : " · " + gauge.text;
-        }
-    }
-    for (const auto& [node, mark] : marks) {
-        const auto& card = *wiring.layout.find(node);
-        const HitTarget target{HitTarget::Kind::Node, {}, node};
-        // A crashed node gets no ring, so that its dashed border and its crash icon stay visible.
-        const auto* known = context.state.node(node);
-        const bool isCrashed = known != nullptr && known->life == trace::Life::Crashed;
-        if (!isCrashed) {
-            wiring.drawing.add(
-                RectItem{card, isClient(node) ? 12.0 : 8.0, {}, false, {mark.color, 2.4}, true},
-                target);
-        }
-        if (mark.text.empty()) {
-            continue;
-        }
-        auto text =
-            fitText(context.measure,
-                    {{}, mark.text, ColorRole::Panel, 10.5, Typeface::UiBold, Align::Centre},
-                    card.width + 24, 8);
-        const double width = textBounds(context.measure, text).width + 14;
-        const double x = std::max(card.centre().x - width / 2, isCrashed ? card.x + 8 : 6.0);
-        const Rect tag{std::max(6.0, std::min(x, context.options.width - width - 6)), card.y - 11,
-                       width, 15};
-        text.at = {tag.centre().x, tag.centre().y + 0.35 * text.size};
-        wiring.drawing.add(RectItem{tag, 7.5, {mark.color}}, target);
-        wiring.drawing.add(std::move(text), target);
-        wiring.occupied.push_back(tag);
+    const auto& options = canvas.context.options;
+    auto text =
+        fitText(canvas.context.measure, {{}, options.hint, ColorRole::Calm, 11.5, Typeface::UiBold},
+                options.width - 48);
+    const double width = textBounds(canvas.context.measure, text).width + 12;
+    const auto plate = text.text.empty()
+        ? std::nullopt
+        : canvas.reserveNear({16 + width / 2, options.toolbarHeight + 20}, width, 20,
+                             options.height);
+    if (plate) {
+        text.at = {plate->x + 6, plate->y + 14};
+        canvas.drawing.add(RectItem{*plate, 5, {ColorRole::Selected}});
+        canvas.drawing.add(std::move(text));
     }
 }
 
@@ -135,53 +116,113 @@ Drawing nodesPanel(double width, double height)
 
 } // namespace
 
-Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& stateOfAll,
+/// All that both layers need. Coordinates are in units, in which fonts have their normal size.
+struct TopologyPicture::Parts
+{
+    Parts(const trace::RunInfo& all, const trace::ClusterState& state, const trace::Trace* trace,
+          const TopologyOptions& options, const TextMeasure& measure)
+        : shown(all, state, options, trace)
+        , placed(layOutInUnits(shown, options))
+        , context{shown.about(), shown.state(), placed.options, measure,
+                  // A highlight would dim the replayed messages.
+                  HighlightSet(options.replay ? Highlight{} : options.highlight, shown.state(),
+                               trace, all.names()),
+                  trace}
+        , canvas(drawing, context, placed.layout, trace)
+    {
+        if (options.replay) {
+            placed.options.highlight = {};
+        }
+        for (const auto& [id, rect] : placed.layout.nodes) {
+            const auto* known = shown.state().node(id);
+            const auto& node = known != nullptr ? *known : unknownNodes.emplace_back(id);
+            members.push_back({node, textsOfNode(context, node)});
+        }
+    }
+
+    /// Returns what the canvas has drawn so far, in pixels, and empties the canvas.
+    Drawing takeDrawing()
+    {
+        drawing.enlarge(placed.factor, placed.offset);
+        return std::exchange(drawing, {});
+    }
+
+    ShownCluster shown;
+    UnitLayout placed;
+    CardContext context;
+    Drawing drawing{};
+    LinkCanvas canvas;
+    std::list<trace::NodeState> unknownNodes{};
+    std::vector<ShownMember> members{};
+};
+
+TopologyPicture::TopologyPicture(const trace::RunInfo& about, const trace::ClusterState& state,
+                                 const trace::Trace* trace, const TopologyOptions& options,
+                                 const TextMeasure& measure)
+    : m_parts(std::make_unique<Parts>(about, state, trace, options, measure))
+    , m_background(nodesPanel(options.width, options.height))
+{
+    auto& canvas = m_parts->canvas;
+    auto& drawing = canvas.drawing;
+    const auto exchanges = clientOperationsAt(trace, state.event, canvas.layout);
+    std::vector<Rect> regions;
+    auto regionNames = drawRegions(canvas, regions);
+    reserveTimerNumbers(canvas);
+    auto badges = drawBadges(canvas, m_parts->members);
+    auto groupTags = drawGroups(canvas);
+    drawLinks(canvas, exchanges);
+    drawPartitionWall(canvas, regions);
+    drawing.addDrawing(std::move(regionNames), {});
+    for (const auto& member : m_parts->members) {
+        drawMember(canvas, member);
+    }
+    drawClients(drawing, canvas.context, canvas.layout, trace, exchanges, canvas.sides);
+    drawing.addDrawing(std::move(badges), {});
+    drawing.addDrawing(std::move(groupTags), {});
+    drawHeader(drawing, canvas.context);
+    drawHint(canvas);
+    m_background.addDrawing(m_parts->takeDrawing(), {});
+}
+
+TopologyPicture::~TopologyPicture() = default;
+
+Drawing TopologyPicture::foregroundAt(Instant now, Instant messagesAt)
+{
+    auto& canvas = m_parts->canvas;
+    auto& options = m_parts->placed.options;
+    options.now = now;
+    if (options.replay) {
+        options.replay->now = messagesAt;
+    }
+    const auto reserved = canvas.occupied.size();
+    drawTimers(canvas, m_parts->members);
+    drawLostMessages(canvas);
+    MessageKinds kinds;
+    drawTraffic(canvas, kinds);
+    kinds.merge(drawMessagesInFlight(canvas));
+    if (!options.labelsMessages) {
+        drawMessageKinds(canvas, kinds);
+    }
+    canvas.occupied.resize(reserved);
+    auto foreground = m_parts->takeDrawing();
+    foreground.width = m_background.width;
+    foreground.height = m_background.height;
+    return foreground;
+}
+
+TopologyLayout TopologyPicture::layout() const
+{
+    return m_parts->placed.inPixels();
+}
+
+Drawing drawTopology(const trace::RunInfo& about, const trace::ClusterState& state,
                      const trace::Trace* trace, const TopologyOptions& options,
                      const TextMeasure& measure)
 {
-    const ShownCluster shown(all, stateOfAll, options, trace);
-    const auto& about = shown.about();
-    const auto& state = shown.state();
-    // Draw everything with normal font sizes, and scale the drawing at the end.
-    auto placed = layOutInUnits(about, state, options);
-    placed.layout.folded = shown.folded();
-    const auto& layout = placed.layout;
-    if (options.replay) {
-        placed.options.highlight = {}; // a highlight would dim the replayed messages
-    }
-    Drawing drawing;
-    const CardContext context{about,
-                              state,
-                              placed.options,
-                              measure,
-                              HighlightSet(placed.options.highlight, state, trace, all.names()),
-                              trace};
-    const auto exchanges = clientOperationsAt(trace, state.event, layout);
-    LinkCanvas wiring(drawing, context, layout, trace);
-    std::vector<Rect> regions;
-    auto regionNames = drawRegions(wiring, regions);
-    auto groupTags = drawGroups(wiring);
-    auto badges = drawUtilisation(wiring);
-    drawLinks(wiring, exchanges);
-    drawPartitionWall(wiring, regions);
-    drawing.addDrawing(std::move(regionNames), {});
-    drawLostMessages(wiring);
-    for (const auto& [node, rect] : layout.nodes) {
-        const auto* known = state.node(node);
-        const trace::NodeState unknown{node};
-        drawCard(drawing, context, known != nullptr ? *known : unknown, rect, layout.size,
-                 layout.folded.contains(node));
-    }
-    drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
-    drawMarks(wiring);
-    drawing.addDrawing(std::move(groupTags), {});
-    drawMessagesInFlight(wiring);
-    drawing.addDrawing(std::move(badges), {});
-    drawHeader(drawing, context);
-    drawing.enlarge(placed.factor, placed.offset);
-    auto whole = nodesPanel(options.width, options.height);
-    whole.addDrawing(std::move(drawing), {});
-    return whole;
+    TopologyPicture picture(about, state, trace, options, measure);
+    auto drawing = picture.background();
+    drawing.addDrawing(picture.foregroundAt(options.now, options.momentOfMessages(state).now), {});
+    return drawing;
 }
 
 } // namespace lightcone::render

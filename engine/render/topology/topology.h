@@ -11,6 +11,7 @@
 #include "engine/trace/trace.h"
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -20,9 +21,9 @@ namespace lightcone::render {
 
 /// How much a node's card shows; small clusters have large cards.
 enum class CardSize : std::uint8_t {
-    Large, ///< name, epoch, role, timer and a fact
+    Large, ///< name, epoch, role and a fact
     Medium, ///< like Large, but without the fact
-    Small, ///< the name; the border shows the role
+    Small, ///< the name; a few notable nodes get a badge with their role
 };
 
 /// The part of the picture that the user has zoomed to. The functions take the picture's width and
@@ -89,7 +90,7 @@ struct TopologyOptions
     double scale = 1;
     Zoom zoom{};
     Vocabulary vocabulary{};
-    /// If true, equal members share a card when there is no space for all full cards, until the
+    /// If true, equal members share a card when there is no space for even small cards, until the
     /// user zooms in.
     bool foldsEqual = true;
     /// The gauges that a lesson draws at this instant. What the lesson hides and renames is in
@@ -122,12 +123,28 @@ struct TopologyOptions
     }
 };
 
+/// The area beside a disc or a compact client, which holds the node's texts.
+struct NodeCaption
+{
+    enum class Side : std::uint8_t { Above, Below, Left, Right };
+    Rect rect{};
+    Side side = Side::Below;
+    friend bool operator==(const NodeCaption&, const NodeCaption&) = default;
+};
+
 /// The positions of all elements, for dragging and for avoiding overlaps.
 struct TopologyLayout
 {
     CardSize size = CardSize::Large;
+    /// If true, members are discs with name and epoch, and their other texts are in `captions`.
+    /// Otherwise members are cards, which hold all texts.
+    bool hasDiscs = false;
+    bool hasColumns = false; ///< true if tiers are columns, and false if they are rows
+    /// If true, a client's card has only the name, and its other texts are in `captions`.
+    bool hasCompactClients = false;
     std::map<NodeId, Rect> nodes; ///< members
     std::map<NodeId, Rect> clients;
+    std::map<NodeId, NodeCaption> captions{};
     Rect sharedClientCard{}; ///< a single card for all clients, if there are too many
     std::uint64_t sharedClientCount = 0;
     /// If the clients are drawn in their regions, maps each client to the first one of its region.
@@ -139,6 +156,7 @@ struct TopologyLayout
     std::map<NodeId, NodeId> folded{};
 
     [[nodiscard]] const Rect* find(NodeId) const;
+    [[nodiscard]] bool isDisc(NodeId node) const { return hasDiscs && !isClient(node); }
 };
 
 /// Lays out the cards. The members' positions depend only on the plan and the options, so they do
@@ -151,5 +169,30 @@ TopologyLayout layOutNodes(const trace::RunInfo&, const trace::ClusterState&,
 /// have keys.
 Drawing drawTopology(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
                      const TopologyOptions&, const TextMeasure&);
+
+/// The picture of drawTopology() in two layers, for a host that shows one state at many instants.
+/// All arguments except the options must outlive the object.
+class TopologyPicture
+{
+public:
+    TopologyPicture(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
+                    const TopologyOptions&, const TextMeasure&);
+    ~TopologyPicture();
+
+    /// Returns the lower layer, which does not depend on the time.
+    [[nodiscard]] const Drawing& background() const { return m_background; }
+
+    /// Draws the upper layer: timers, messages and their legend. `messagesAt` differs from `now`
+    /// only in a replay.
+    [[nodiscard]] Drawing foregroundAt(Instant now, Instant messagesAt);
+
+    /// Returns the same as layOutNodes().
+    [[nodiscard]] TopologyLayout layout() const;
+
+private:
+    struct Parts;
+    std::unique_ptr<Parts> m_parts;
+    Drawing m_background;
+};
 
 } // namespace lightcone::render

@@ -1,8 +1,11 @@
 #include "engine/render/topology/topology_arrange.h"
 
+#include "engine/render/topology/topology_canvas.h"
+
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <numbers>
 
 namespace lightcone::render {
@@ -78,6 +81,109 @@ Centres onPolygon(const CardArea& space, double widest)
         centre = {inner.centre().x + centre.x / right * width / 2, inner.y + inner.height * down};
     }
     return centres;
+}
+
+/// Returns points at equal distances along an ellipse, scaled to fill `inner`. A stretched regular
+/// polygon would have short links at its sides.
+Centres onEllipse(const Rect& inner, std::size_t count)
+{
+    constexpr std::size_t steps = 360;
+    static const auto circle = [] {
+        Centres points;
+        for (std::size_t i = 0; i <= steps; ++i) {
+            const double angle = 2 * std::numbers::pi * static_cast<double>(i) / steps;
+            points.push_back({std::sin(angle), -std::cos(angle)});
+        }
+        return points;
+    }();
+    std::vector<double> upTo{0};
+    for (std::size_t i = 1; i <= steps; ++i) {
+        const double x = (circle[i].x - circle[i - 1].x) * inner.width;
+        const double y = (circle[i].y - circle[i - 1].y) * inner.height;
+        upTo.push_back(upTo.back() + std::sqrt(x * x + y * y));
+    }
+    Centres centres;
+    Point low{1, 1};
+    Point high{-1, -1};
+    for (std::size_t i = 0; i < count; ++i) {
+        const double place = static_cast<double>(i) + (count % 2 == 0 ? -0.5 : 0);
+        const double turn = place / static_cast<double>(count);
+        // The left half mirrors the right half, so that opposite nodes are exactly level.
+        const double share = std::min(std::abs(turn), 1 - turn);
+        auto point = circle[static_cast<std::size_t>(
+            std::ranges::lower_bound(upTo, share * upTo.back() - 1e-6) - upTo.begin())];
+        point.x *= turn < 0 || turn > 0.5 ? -1 : 1;
+        low = {std::min(low.x, point.x), std::min(low.y, point.y)};
+        high = {std::max(high.x, point.x), std::max(high.y, point.y)};
+        centres.push_back(point);
+    }
+    const auto shareOf = [](double value, double from, double to) {
+        return to - from > 0.1 ? (value - from) / (to - from) : 0.5;
+    };
+    for (auto& centre : centres) {
+        centre = {inner.x + inner.width * shareOf(centre.x, low.x, high.x),
+                  inner.y + inner.height * shareOf(centre.y, low.y, high.y)};
+    }
+    return centres;
+}
+
+/// Returns the places that a disc's caption can take, the outer sides first.
+std::array<NodeCaption, 4> captionsAround(const Rect& disc, CardExtent size, Point middle)
+{
+    using Side = NodeCaption::Side;
+    const auto centre = disc.centre();
+    const auto ring = disc.grown(timerRingGap + 3);
+    const bool isHigh = centre.y < middle.y;
+    const double x = centre.x - size.width / 2;
+    // A caption at the side leans away from the ring's middle, where the links go.
+    const double y = isHigh ? disc.y - 4 : disc.y + disc.height + 4 - size.height;
+    const NodeCaption above{{x, ring.y - size.height, size.width, size.height}, Side::Above};
+    const NodeCaption below{{x, ring.y + ring.height, size.width, size.height}, Side::Below};
+    const NodeCaption left{{ring.x - size.width, y, size.width, size.height}, Side::Left};
+    const NodeCaption right{{ring.x + ring.width, y, size.width, size.height}, Side::Right};
+    const bool isLeft = centre.x < middle.x - 1;
+    return {isHigh ? above : below, isLeft ? left : right, isHigh ? below : above,
+            isLeft ? right : left};
+}
+
+/// Gives each disc a caption. Returns nullopt if some disc has no free side.
+std::optional<CaptionedDiscs> withCaptions(CardRects discs, const Rect& area, CardExtent size)
+{
+    const auto linksAcross = [&](const NodeCaption& caption) {
+        std::size_t count = 0;
+        for (std::size_t a = 0; a < discs.size(); ++a) {
+            for (auto b = a + 1; b < discs.size(); ++b) {
+                count += passesThrough(discs[a].centre(), discs[b].centre(), coreOfCaption(caption))
+                    ? 1
+                    : 0;
+            }
+        }
+        return count;
+    };
+    const auto room = area.grown(0.5);
+    std::vector<NodeCaption> captions;
+    for (const auto& disc : discs) {
+        std::optional<std::pair<std::size_t, NodeCaption>> best;
+        for (const auto& caption : captionsAround(disc, size, area.centre())) {
+            const auto& rect = caption.rect;
+            const bool isFree =
+                room.contains({rect.x, rect.y})
+                && room.contains({rect.x + rect.width, rect.y + rect.height})
+                && std::ranges::none_of(
+                    discs, [&](const Rect& other) { return other.grown(2).overlaps(rect); })
+                && std::ranges::none_of(
+                    captions, [&](const auto& other) { return other.rect.overlaps(rect); });
+            if (const auto links = isFree ? linksAcross(caption) : 0;
+                isFree && (!best || links < best->first)) {
+                best = {links, caption};
+            }
+        }
+        if (!best) {
+            return std::nullopt;
+        }
+        captions.push_back(best->second);
+    }
+    return CaptionedDiscs{std::move(discs), std::move(captions)};
 }
 
 /// Returns a superellipse from -1 to 1, clockwise from the top. Power 2 gives a circle, and higher
@@ -262,17 +368,79 @@ std::optional<CardRects> layOutOnRing(const Rect& area, CardExtent card, std::si
     return std::nullopt;
 }
 
+Rect coreOfCaption(const NodeCaption& caption)
+{
+    using Side = NodeCaption::Side;
+    const auto& rect = caption.rect;
+    const double spare = rect.width / 4;
+    const double before = caption.side == Side::Right ? 0 : caption.side == Side::Left ? 1 : 0.5;
+    return {rect.x + before * spare, rect.y, rect.width - spare, rect.height};
+}
+
+double shortestGapOf(const CardRects& cards, bool areDiscs)
+{
+    double shortest = std::numeric_limits<double>::max();
+    for (std::size_t a = 0; a < cards.size(); ++a) {
+        for (auto b = a + 1; b < cards.size(); ++b) {
+            const double x = std::abs(cards[a].centre().x - cards[b].centre().x);
+            const double y = std::abs(cards[a].centre().y - cards[b].centre().y);
+            shortest = std::min(
+                shortest,
+                areDiscs ? std::hypot(x, y) - cards[a].width - 2 * (timerRingGap + 1)
+                         : std::hypot(std::max(0.0, x - (cards[a].width + cards[b].width) / 2),
+                                      std::max(0.0, y - cards[a].height)));
+        }
+    }
+    return shortest;
+}
+
+std::optional<CaptionedDiscs> layOutDiscs(const Rect& area, double diameter, CardExtent caption,
+                                          std::size_t count, double apart)
+{
+    const double ring = diameter / 2 + timerRingGap + 3;
+    const double captioned = ring + caption.height;
+    // The margins of the centres: sideways, above and below.
+    const std::array<std::array<double, 3>, 4> margins{{{caption.width / 2, captioned, captioned},
+                                                        {caption.width / 2, ring, captioned},
+                                                        {caption.width / 2, ring, ring},
+                                                        {ring + caption.width, ring, ring}}};
+    std::optional<CaptionedDiscs> best;
+    double longest = cardGap;
+    for (const auto& [side, above, below] : margins) {
+        const double height = area.height - above - below;
+        // A much wider ring would have links that nearly coincide.
+        const double width = std::min(area.width - 2 * side,
+                                      std::max(height * (count < 5 ? 1.7 : 2.2), 3.4 * apart));
+        if (width < 0 || height < 0) {
+            continue;
+        }
+        const Rect inner{area.centre().x - width / 2, area.y + above, width, height};
+        auto discs = cardsAround(onEllipse(inner, count), {diameter, diameter});
+        const double gap = shortestGapOf(discs, true);
+        if (auto found =
+                gap > longest ? withCaptions(std::move(discs), area, caption) : std::nullopt) {
+            best = std::move(found);
+            longest = gap;
+        }
+        if (longest >= apart) {
+            break;
+        }
+    }
+    return best;
+}
+
 std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
                                       const std::vector<CardRow>& rows, double between,
-                                      bool asColumns)
+                                      RowDirection direction)
 {
-    if (asColumns) {
+    const bool startsAtEdge = direction == RowDirection::DownBesideClients;
+    if (direction == RowDirection::Rightwards) {
         auto columns = rows;
         for (auto& column : columns) {
             column.narrowest = card.height;
         }
-        auto places =
-            layOutInRows(transposedRect(area), {card.height, card.width}, columns, between, false);
+        auto places = layOutInRows(transposedRect(area), {card.height, card.width}, columns,
+                                   between, RowDirection::DownFromClients);
         if (places) {
             std::ranges::transform(*places, places->begin(), transposedRect);
         }
@@ -280,20 +448,21 @@ std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
     }
     const auto parts = rowPartsOf(rows, area.width);
     const auto number = static_cast<double>(parts.size());
-    const double gap = area.height / number - card.height;
+    const double gaps = startsAtEdge ? std::max(1.0, number - 1) : number;
+    const double gap = (area.height - number * card.height) / gaps;
     const bool tooNarrow =
         std::ranges::any_of(rows, [&](const auto& row) { return row.narrowest > area.width; });
-    if (gap < between || tooNarrow) {
+    if (gap < (startsAtEdge && parts.size() == 1 ? 0 : between) || tooNarrow) {
         return std::nullopt;
     }
     CardRects places;
-    double y = area.y + (parts.size() == 1 ? gap / 2 : gap);
+    double y = area.y + (parts.size() == 1 ? gap / 2 : startsAtEdge ? 0 : gap);
     for (const auto& part : parts) {
         const auto count = static_cast<double>(part.count);
         const auto widthWith = [&](double apart) { return (area.width + apart) / count - apart; };
         const double maximum = std::min(card.width, widthWith(cardGapInRow));
         const double width =
-            part.isChain ? std::clamp(widthWith(60), 0.75 * maximum, maximum) : maximum;
+            part.isChain ? std::clamp(widthWith(82), 0.75 * maximum, maximum) : maximum;
         const double pitch = std::min((area.width - width) / std::max(1.0, count - 1),
                                       width + (part.isChain ? 160 : 56));
         for (std::size_t i = 0; i < part.count; ++i) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/drawing/drawing.h"
+#include "engine/render/topology/topology.h"
 
 #include <cstddef>
 #include <optional>
@@ -22,6 +22,22 @@ using CardRects = std::vector<Rect>;
 /// Places the cards clockwise from the top. The bottom stays free for the clients' links.
 std::optional<CardRects> layOutOnRing(const Rect& area, CardExtent card, std::size_t count);
 
+/// Discs on a ring, each with a caption.
+struct CaptionedDiscs
+{
+    CardRects discs{};
+    std::vector<NodeCaption> captions{};
+};
+
+/// Places discs like layOutOnRing(), and each caption where the fewest links cross it. The captions
+/// stand above and below the ring if the discs are then at least `apart` from each other, and
+/// otherwise wherever the links get longest.
+std::optional<CaptionedDiscs> layOutDiscs(const Rect& area, double diameter, CardExtent caption,
+                                          std::size_t count, double apart);
+
+/// Returns the smallest distance between two cards or discs.
+double shortestGapOf(const CardRects&, bool areDiscs);
+
 /// Cards that stand side by side.
 struct CardRow
 {
@@ -30,10 +46,15 @@ struct CardRow
     bool isChain = false; ///< true if neighbours exchange messages, and so need wider gaps
 };
 
-/// Places the rows from top to bottom, with a gap of at least `between` before each. With
-/// `asColumns`, places columns from left to right instead. A row that is too long wraps.
+enum class RowDirection : std::uint8_t {
+    DownFromClients, ///< from top to bottom, with a gap for the clients' links above the first row
+    DownBesideClients, ///< from top to bottom, over the whole height
+    Rightwards, ///< as columns, with a gap for the clients' links before the first column
+};
+
+/// Places the rows with gaps of at least `between`. A row that is too long wraps.
 std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
-                                      const std::vector<CardRow>&, double between, bool asColumns);
+                                      const std::vector<CardRow>&, double between, RowDirection);
 
 /// Places the cards in a grid. This is the last resort, and the cards may overlap.
 CardRects layOutInGrid(const Rect& area, CardExtent card, std::size_t count);

@@ -1,6 +1,7 @@
 #include "engine/render/topology/topology_canvas.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <vector>
 
@@ -11,10 +12,22 @@ namespace {
 constexpr std::size_t maxCardsToAvoid = 16; ///< with more cards, all links are straight lines
 constexpr int wireSteps = 14;
 
-/// Returns the fraction of the line from `from` to `to` at which the line leaves the rectangle.
-/// `from` must be inside the rectangle.
-double leavesAt(const Rect& rect, Point from, Point to)
+/// A node's outline, at which its links end.
+struct LinkEnd
 {
+    Rect rect;
+    bool isDisc;
+};
+
+/// Returns the fraction of the line from the node's centre to `to` at which the line leaves the
+/// node. A disc's links end outside its timer's ring.
+double leavesAt(const LinkEnd& end, Point from, Point to)
+{
+    const auto& rect = end.rect;
+    if (end.isDisc) {
+        return (rect.width / 2 + timerRingGap + 1)
+            / std::max(0.001, std::hypot(to.x - from.x, to.y - from.y));
+    }
     const auto byAxis = [](double start, double change, double low, double size) {
         return change == 0 ? 1e9 : ((change > 0 ? low + size : low) - start) / change;
     };
@@ -23,10 +36,10 @@ double leavesAt(const Rect& rect, Point from, Point to)
 }
 
 /// Returns a curve between two cards. Its midpoint is `aside` away from the straight line.
-std::optional<LinkPath> wireBetween(const Rect& a, const Rect& b, double aside)
+std::optional<LinkPath> wireBetween(const LinkEnd& a, const LinkEnd& b, double aside)
 {
-    const auto from = a.centre();
-    const auto to = b.centre();
+    const auto from = a.rect.centre();
+    const auto to = b.rect.centre();
     if (aside == 0) {
         const double begin = leavesAt(a, from, to);
         const double end = 1 - leavesAt(b, to, from);
@@ -123,13 +136,14 @@ LinkCanvas::LinkCanvas(Drawing& theDrawing, const CardContext& theContext,
 {
     // A label may touch the border of a card.
     for (const auto& [id, rect] : layout.nodes) {
-        const auto* node = context.state.node(id);
-        occupied.push_back(rect.grown(-2));
-        occupied.back().height += node != nullptr ? faultIconOverhang(*node) : 0;
+        occupied.push_back(rect.grown(layout.hasDiscs ? 1 : -2));
+    }
+    for (const auto& [id, caption] : layout.captions) {
+        occupied.push_back(caption.rect);
     }
     for (const auto& [id, rect] : layout.clients) {
         occupied.push_back(rect.grown(-2));
-        occupied.back().height += sides.contains(id) ? 15 : 0;
+        occupied.back().height += sides.contains(id) && !layout.hasCompactClients ? 15 : 0;
         if (layout.sharedClientCount > 0 && layout.clientTags.empty()) {
             break;
         }
@@ -149,45 +163,77 @@ NodeId LinkCanvas::representativeOf(NodeId node) const
 
 std::optional<LinkPath> LinkCanvas::pathBetween(NodeId from, NodeId to) const
 {
-    if (to < from) {
-        auto back = pathBetween(to, from);
-        if (back) {
-            std::ranges::reverse(back->points);
-        }
-        return back;
+    const auto first = representativeOf(from);
+    const auto pair = pairOf(first, representativeOf(to));
+    const auto [known, isNew] = m_paths.try_emplace(pair);
+    if (isNew) {
+        known->second = findPath(pair.first, pair.second);
     }
+    auto path =
+        layout.find(from) != nullptr && layout.find(to) != nullptr ? known->second : std::nullopt;
+    if (path && first != pair.first) {
+        std::ranges::reverse(path->points);
+    }
+    return path;
+}
+
+bool LinkCanvas::isClear(const LinkPath& path, NodeId from, NodeId to, bool avoidsCaptions) const
+{
+    const auto& options = context.options;
+    const auto picture =
+        Rect{0, options.toolbarHeight, options.width, options.height - options.toolbarHeight}.grown(
+            -10);
+    for (std::size_t i = 1; i < path.points.size(); ++i) {
+        const auto start = path.points[i - 1];
+        const auto end = path.points[i];
+        const auto blocks = [&](const auto& card) {
+            return card.first != from && card.first != to
+                && passesThrough(start, end, card.second.grown(1));
+        };
+        const auto crosses = [&](const auto& caption) {
+            return !isClient(caption.first)
+                && passesThrough(start, end, coreOfCaption(caption.second));
+        };
+        if (!picture.contains(end) || std::ranges::any_of(layout.nodes, blocks)
+            || (layout.sharedClientCount == 0 && std::ranges::any_of(layout.clients, blocks))
+            || (avoidsCaptions && std::ranges::any_of(layout.captions, crosses))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+std::optional<LinkPath> LinkCanvas::findPath(NodeId from, NodeId to) const
+{
     const auto* a = layout.find(from);
     const auto* b = layout.find(to);
-    auto straight = a != nullptr && b != nullptr ? wireBetween(*a, *b, 0) : std::nullopt;
+    if (a == nullptr || b == nullptr) {
+        return std::nullopt;
+    }
+    const LinkEnd start{*a, layout.isDisc(from)};
+    const LinkEnd end{*b, layout.isDisc(to)};
+    auto straight = wireBetween(start, end, 0);
     if (!straight || layout.nodes.size() > maxCardsToAvoid) {
         return straight;
     }
-    const auto picture = Rect{0, 0, context.options.width, context.options.height}.grown(-10);
-    const auto isFree = [&](const LinkPath& tried) {
-        for (std::size_t i = 1; i < tried.points.size(); ++i) {
-            const auto blocks = [&](const auto& card) {
-                return card.first != from && card.first != to
-                    && passesThrough(tried.points[i - 1], tried.points[i], card.second.grown(1));
-            };
-            if (!picture.contains(tried.points[i]) || std::ranges::any_of(layout.nodes, blocks)
-                || (layout.sharedClientCount == 0 && std::ranges::any_of(layout.clients, blocks))) {
-                return false;
-            }
-        }
-        return true;
-    };
-    if (isClient(to) || layoutOf(context.about) == node::Layout::Tiers) {
-        auto across = wireAcrossTiers(*a, *b, isWideStage(context.options));
-        if (across && isFree(*across)) {
+    if (!layout.hasDiscs && (isClient(to) || layoutOf(context.about) == node::Layout::Tiers)) {
+        const bool isSideways =
+            isClient(to) ? hasClientsAtLeft(context.options) : layout.hasColumns;
+        auto across = wireAcrossTiers(*a, *b, isSideways);
+        if (across && isClear(*across, from, to, false)) {
             return across;
         }
     }
-    if (isFree(*straight)) {
-        return straight;
-    }
-    for (const double aside : {12, -12, 24, -24, 38, -38, 54, -54, 72, -72, 96, -96}) {
-        if (auto bent = wireBetween(*a, *b, aside); isFree(*bent)) {
-            return bent;
+    // The captions already avoid the links between members, as far as they can.
+    for (const bool avoidsCaptions : {isClient(to) && layout.hasDiscs, false}) {
+        for (const double aside : {0, 12, -12, 24, -24, 38, -38, 54, -54, 72, -72, 96, -96}) {
+            if (avoidsCaptions && std::abs(aside) > 54) {
+                break;
+            }
+            if (auto path = wireBetween(start, end, aside);
+                isClear(*path, from, to, avoidsCaptions)) {
+                return path;
+            }
         }
     }
     return straight;
@@ -196,8 +242,8 @@ std::optional<LinkPath> LinkCanvas::pathBetween(NodeId from, NodeId to) const
 bool LinkCanvas::tryReserve(const Rect& rect)
 {
     const auto& options = context.options;
-    const bool isFree = rect.x >= 0 && rect.y >= 0 && rect.x + rect.width <= options.width
-        && rect.y + rect.height <= options.height
+    const bool isFree = rect.x >= 0 && rect.y >= options.toolbarHeight
+        && rect.x + rect.width <= options.width && rect.y + rect.height <= options.height
         && std::ranges::none_of(occupied, [inner = rect.grown(-0.01)](const Rect& other) {
                             return other.overlaps(inner);
                         });
@@ -221,6 +267,43 @@ std::optional<Rect> LinkCanvas::reserveNear(Point at, double width, double heigh
         }
     }
     return std::nullopt;
+}
+
+std::optional<Rect> LinkCanvas::reserveBeside(NodeId node, double width, double height)
+{
+    const auto* card = layout.find(node);
+    if (card == nullptr) {
+        return std::nullopt;
+    }
+    const double gap = layout.isDisc(node) ? timerRingGap + 3 : -2;
+    const auto centre = card->centre();
+    const double below = card->y + card->height + gap;
+    const double above = card->y - gap - height;
+    const double right = card->x + card->width + gap;
+    const double left = card->x - gap - width;
+    const double middle = centre.y - height / 2;
+    std::vector<Point> corners;
+    if (layout.isDisc(node)) {
+        // The outer side of a ring has no links.
+        const bool isOnRight = centre.x >= context.options.width / 2;
+        for (const double x : {isOnRight ? right : left, isOnRight ? left : right}) {
+            for (const double y : {middle, middle + height + 2, middle - height - 2}) {
+                corners.push_back({x, y});
+            }
+        }
+    }
+    for (const double y : {below, above}) {
+        corners.push_back({card->x + 4, y});
+        corners.push_back({card->x + card->width - width - 4, y});
+    }
+    corners.push_back({right, middle});
+    corners.push_back({left, middle});
+    for (const auto corner : corners) {
+        if (const Rect rect{corner.x, corner.y, width, height}; tryReserve(rect)) {
+            return rect;
+        }
+    }
+    return reserveNear(centre, width, height, std::max(card->width, width));
 }
 
 } // namespace lightcone::render

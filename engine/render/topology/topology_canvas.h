@@ -1,9 +1,12 @@
 #pragma once
 
+#include "engine/render/drawing/label.h"
 #include "engine/render/topology/topology_clients.h"
+#include "engine/render/topology/topology_texts.h"
 
 #include <map>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace lightcone::render {
@@ -25,6 +28,14 @@ Point interpolate(Point from, Point to, double share);
 /// Returns true if the line between the two points touches the rectangle.
 bool passesThrough(Point from, Point to, const Rect&);
 
+/// How a message is drawn.
+struct MessageStyle
+{
+    MessageLabel label{}; ///< with the colour of the message's round
+    std::string kind{}; ///< the name in the legend: "RequestVote", "heartbeat"
+    bool isReply = false; ///< a reply is a hollow dot
+};
+
 /// The context for drawing links and messages between the cards.
 struct LinkCanvas
 {
@@ -34,6 +45,7 @@ struct LinkCanvas
     const trace::Trace* trace; ///< may be nullptr
     SideByNode sides;
     std::vector<Rect> occupied{}; ///< the cards, and the labels placed so far
+    std::map<EventId, MessageStyle> messageStyles{}; ///< kept from one frame to the next
 
     LinkCanvas(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*);
 
@@ -51,7 +63,26 @@ struct LinkCanvas
 
     /// Reserves a free rectangle of that size, as near to the point as can be found.
     std::optional<Rect> reserveNear(Point, double width, double height, double farthest);
+
+    /// Reserves a free rectangle of that size at the border of a node, or else near the node.
+    std::optional<Rect> reserveBeside(NodeId, double width, double height);
+
+private:
+    [[nodiscard]] std::optional<LinkPath> findPath(NodeId from, NodeId to) const;
+    [[nodiscard]] bool isClear(const LinkPath&, NodeId from, NodeId to, bool avoidsCaptions) const;
+
+    mutable std::map<NodePair, std::optional<LinkPath>> m_paths{};
 };
+
+struct ShownMember
+{
+    const trace::NodeState& node;
+    NodeTexts texts;
+};
+
+/// Draws a member's disc or card. Equal members that share a card are drawn as a stack, which shows
+/// only what they have in common.
+void drawMember(LinkCanvas&, const ShownMember&);
 
 /// Draws the wall between the sides of a partition, and tints all sides but the largest. If the
 /// smaller sides are regions without clients, the wall runs along their frames.
@@ -64,14 +95,35 @@ Drawing drawGroups(LinkCanvas&);
 /// Draws the links and data paths, and marks the links that are cut, slow or lossy.
 void drawLinks(LinkCanvas&, const ClientOperations&);
 
-/// Thickens the links that are busy. Returns a badge for each node that is busy or slowed, to be
-/// drawn over the messages.
-Drawing drawUtilisation(LinkCanvas&);
+/// Returns the lesson's marks, the buttons of nodes that are down, and the badges for faults and
+/// load, to be drawn over the links and nodes. Also thickens the links that are busy.
+Drawing drawBadges(LinkCanvas&, std::span<const ShownMember>);
+
+/// Reserves the places for the numbers of the timers that are choices.
+void reserveTimerNumbers(LinkCanvas&);
+
+/// Draws the ring around each node that has a timer, and the numbers of timers that are choices.
+void drawTimers(LinkCanvas&, std::span<const ShownMember>);
 
 /// Draws the messages that were lost a moment ago, falling out of the picture.
 void drawLostMessages(LinkCanvas&);
 
-/// Draws the messages in flight: with labels if there are few, otherwise as dots.
-void drawMessagesInFlight(LinkCanvas&);
+/// The rows of the messages' legend, by name.
+struct MessageKind
+{
+    ColorRole color = ColorRole::Calm;
+    bool isReply = false;
+};
+using MessageKinds = std::map<std::string, MessageKind>;
+
+/// Draws the messages in flight as dots, with the labels that the options ask for. Returns the
+/// kinds that were drawn.
+MessageKinds drawMessagesInFlight(LinkCanvas&);
+
+/// Draws the recent traffic of each link, and adds its kinds.
+void drawTraffic(LinkCanvas&, MessageKinds&);
+
+/// Draws the legend of the kinds, in a free corner.
+void drawMessageKinds(LinkCanvas&, const MessageKinds&);
 
 } // namespace lightcone::render

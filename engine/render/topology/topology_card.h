@@ -19,8 +19,11 @@ struct UnitLayout
     TopologyLayout layout{};
     double factor = 1;
     Point offset{}; ///< in pixels, applied after `factor`
+
+    [[nodiscard]] TopologyLayout inPixels() const;
 };
-UnitLayout layOutInUnits(const trace::RunInfo&, const trace::ClusterState&, const TopologyOptions&);
+class ShownCluster;
+UnitLayout layOutInUnits(const ShownCluster&, const TopologyOptions&);
 
 /// Returns the layout that the protocol's card names, or tiers if the plan assigns any, because the
 /// best layout can depend on parameters.
@@ -29,11 +32,24 @@ node::Layout layoutOf(const trace::RunInfo&);
 /// The height reserved for the name of a region, above its cards.
 constexpr double regionHeading = 21;
 
-/// Returns true if the picture is so wide that tiers are columns, with the clients on the left.
-constexpr bool isWideStage(const TopologyOptions& options)
+/// Returns true if the picture is so wide that the clients are on the left.
+constexpr bool hasClientsAtLeft(const TopologyOptions& options)
 {
-    return options.width >= 2.1 * options.height;
+    return options.width >= 1.6 * (options.height - options.toolbarHeight);
 }
+
+/// Returns the part of a caption that texts of the usual length cover.
+Rect coreOfCaption(const NodeCaption&);
+
+/// The distance between the lines of a node's texts.
+constexpr double nodeLineHeight = 14;
+
+/// The distance from a node's border to the middle of its timer's ring.
+constexpr double timerRingGap = 4;
+
+/// The height that a row of the messages' legend takes, and the max number of rows.
+constexpr double kindRowHeight = 15;
+constexpr std::size_t maxKindRows = 5;
 
 /// Returns the height that a card reserves at its lower edge for a lesson's gauges.
 inline double gaugeSpaceOf(const TopologyOptions& options, CardSize size)
@@ -65,7 +81,7 @@ using SideByNode = std::map<NodeId, std::size_t>;
 SideByNode sidesOf(const trace::ClusterState&, const TopologyLayout&);
 
 /// Moves each client that reaches only one side of a partition next to that side, if there is room
-/// and the user has not placed the client's card.
+/// and the user has not placed the client's card. Only lessons use this, whose texts announce it.
 void moveClientsToTheirSides(TopologyLayout&, const trace::ClusterState&, const TopologyOptions&);
 
 /// Returns the background for the cards of a side other than 0.
@@ -74,16 +90,10 @@ Fill tintOfSide(std::size_t side);
 /// Draws a muted "?" in place of a value that would answer an open question.
 void drawHiddenValue(Drawing&, const Rect&, double size, const HitTarget&);
 
-/// Draws the halo around a highlighted or selected card.
-void drawCardHalo(Drawing&, const CardContext&, NodeId, const Rect&, const HitTarget&);
+/// Returns the radius of the corners of a node, which must be in the layout.
+double cornerRadiusOf(const TopologyLayout&, NodeId);
 
-/// Returns how far the icons of disk and clock faults extend below a node's card; 0 without such
-/// faults.
-double faultIconOverhang(const trace::NodeState&);
-
-/// Draws a node's card. A card that equal members share is drawn as a stack, and shows only what
-/// they have in common.
-void drawCard(Drawing&, const CardContext&, const trace::NodeState&, const Rect&, CardSize,
-              bool isShared);
+/// Draws the halo around the target's node, if that node is highlighted, selected or hovered.
+void drawCardHalo(Drawing&, const CardContext&, const TopologyLayout&, const HitTarget&);
 
 } // namespace lightcone::render

@@ -35,10 +35,45 @@ MessageLabel responseLabelOf(const ClientOperation& exchange, const trace::Trace
     return label;
 }
 
-void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& rect,
+/// Draws a client's name in a small box, and as many of its texts below as the caption has lines.
+void drawCompactClient(Drawing& drawing, const CardContext& context, const TopologyLayout& layout,
+                       const HitTarget& target, const std::string& name,
+                       std::vector<MessageLabel> lines)
+{
+    const auto& rect = *layout.find(target.node);
+    drawing.add(
+        RectItem{
+            rect, 8, {ColorRole::Panel}, true, {ColorRole::Muted, 1.1, Dash::Solid, 0.8}, true},
+        target);
+    drawing.add(fitText(context.measure,
+                        {{rect.centre().x, rect.centre().y + 4.2},
+                         name,
+                         ColorRole::Text,
+                         12,
+                         Typeface::UiBold,
+                         Align::Centre},
+                        rect.width - 8),
+                target);
+    const auto& caption = layout.captions.at(target.node).rect;
+    const auto count = static_cast<std::size_t>(caption.height / nodeLineHeight);
+    std::erase_if(lines, [](const MessageLabel& line) { return line.text.empty(); });
+    double base = caption.y + 11;
+    for (const auto& line : std::span(lines).last(std::min(lines.size(), count))) {
+        drawing.add(
+            fitText(context.measure, {{caption.x, base}, line.text, line.color, 11}, caption.width),
+            target);
+        base += nodeLineHeight;
+    }
+}
+
+void drawClientCard(Drawing& drawing, const CardContext& context, const TopologyLayout& layout,
                     const HitTarget& target, const std::string& name, const MessageLabel& asked,
                     const MessageLabel& reported)
 {
+    if (layout.hasCompactClients) {
+        return drawCompactClient(drawing, context, layout, target, name, {asked, reported});
+    }
+    const auto& rect = *layout.find(target.node);
     const double left = rect.x + 9;
     const double right = rect.x + rect.width - 7;
     const auto write = [&](TextItem item) {
@@ -57,10 +92,12 @@ void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& re
     write({{left, rect.y + 32}, reported.text, reported.color, 11});
 }
 
-void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& card,
-                     const HitTarget& target, const SideByNode& sides)
+/// Returns a text that names the members on the client's side, or a shorter text if that does not
+/// fit into the width `room`.
+std::string sideTextOf(const CardContext& context, NodeId client, const SideByNode& sides,
+                       double room)
 {
-    const auto side = sides.at(target.node);
+    const auto side = sides.at(client);
     std::string names;
     for (const auto& [node, other] : sides) {
         if (other == side && !isClient(node)) {
@@ -68,15 +105,22 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
         }
     }
     const auto& words = context.options.vocabulary;
+    auto text = fillPlaceholders(words.translate("reaches only {}"), {names});
+    return context.measure.width(text, Typeface::Ui, 9.5) > room
+        ? words.translate("reaches one side")
+        : text;
+}
+
+void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& card,
+                     const HitTarget& target, const SideByNode& sides)
+{
+    const auto side = sides.at(target.node);
     TextItem text{{card.centre().x, card.y + card.height + 8},
-                  fillPlaceholders(words.translate("reaches only {}"), {names}),
+                  sideTextOf(context, target.node, sides, card.width - 12),
                   ColorRole::Bad,
                   9.5,
                   Typeface::Ui,
                   Align::Centre};
-    if (textBounds(context.measure, text).width > card.width - 12) {
-        text.text = words.translate("reaches one side");
-    }
     if (side > 0) {
         drawing.add(RectItem{card, 12, tintOfSide(side)}, target);
     }
@@ -166,14 +210,22 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
         return;
     }
     const auto& words = context.options.vocabulary;
+    // At real-time speed, the texts of a busy client would only flicker.
+    const auto isBusy = [&](NodeId client) {
+        const auto found = exchanges.find(client);
+        return found != exchanges.end() && found->second.request
+            && (*trace)[found->second.request].at + context.options.trafficSpan / 2
+            > context.state.now;
+    };
     for (const auto& [client, rect] : layout.clients) {
         MessageLabel asked;
         const auto& staging = stagingOf(words);
-        MessageLabel reported{staging.nodeNames.contains(client) ? "" : words.translate("client"),
-                              ColorRole::Faint};
-        if (layout.sharedClientCount > 0
-            && RequestStatusFinder(context.about, trace, context.state.event, context.state.now)
-                   .isUnderLoad()) {
+        const bool isExplained = staging.nodeNames.contains(client) || layout.hasCompactClients;
+        MessageLabel reported{isExplained ? "" : words.translate("client"), ColorRole::Faint};
+        if ((context.options.trafficSpan > Duration{} && isBusy(client))
+            || (layout.sharedClientCount > 0
+                && RequestStatusFinder(context.about, trace, context.state.event, context.state.now)
+                       .isUnderLoad())) {
             reported = {words.translate("sending requests"), ColorRole::Muted};
         } else if (const auto found = exchanges.find(client); found != exchanges.end()
                    && (!found->second.request
@@ -188,17 +240,21 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
         if (layout.sharedClientCount > 0) {
             const HitTarget crowd{
                 HitTarget::Kind::Bundle, {}, client, {}, layout.sharedClientCount};
-            drawClientCard(drawing, context, rect, crowd,
+            drawClientCard(drawing, context, layout, crowd,
                            fillPlaceholders(words.clients,
                                             {withThousandsSeparators(layout.sharedClientCount)}),
                            asked, reported);
             return;
         }
         const HitTarget target{HitTarget::Kind::Node, {}, client};
-        drawCardHalo(drawing, context, client, rect, target);
-        drawClientCard(drawing, context, rect, target, context.about.nameOf(client), asked,
+        if (sides.contains(client) && layout.hasCompactClients) {
+            asked = {sideTextOf(context, client, sides, layout.captions.at(client).rect.width),
+                     ColorRole::Bad};
+        }
+        drawCardHalo(drawing, context, layout, target);
+        drawClientCard(drawing, context, layout, target, context.about.nameOf(client), asked,
                        reported);
-        if (sides.contains(client)) {
+        if (sides.contains(client) && !layout.hasCompactClients) {
             drawClientsSide(drawing, context, rect, target, sides);
         }
     }

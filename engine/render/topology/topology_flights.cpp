@@ -1,3 +1,4 @@
+#include "engine/render/diagram/round_labels.h"
 #include "engine/render/topology/topology_canvas.h"
 #include "engine/render/topology/topology_labels.h"
 #include "engine/render/topology/topology_load.h"
@@ -19,8 +20,8 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t maxNamed = 16; ///< with more messages than this, they are drawn as dots
-constexpr std::size_t maxNamedOnLink = 4; ///< the same for one link
+constexpr std::size_t maxLabels = 16; ///< with more labels than this, none would be readable
+constexpr std::size_t maxSingleOnLink = 4; ///< more messages on one link form a stream
 constexpr double farthest = 60; ///< the max distance from a label to its message
 constexpr double dotStep = 4; ///< dots closer than this are merged
 /// With more messages in flight than this, all messages of one type get the same colour.
@@ -96,7 +97,15 @@ public:
             const double usual = status.color == ColorRole::Bad ? 4.5
                 : status.color == ColorRole::Cursor             ? 3.8
                                                                 : 3.2;
-            const double radius = m_messages <= maxNamedOnLink ? usual * 1.4 : usual;
+            const double radius = m_messages <= maxSingleOnLink ? usual * 1.4 : usual;
+            if (m_messages <= maxTailed) {
+                const auto ahead = m_wire.direction();
+                addFlightPart(wiring.drawing,
+                              LineItem{{at.x - ahead.x * 12, at.y - ahead.y * 12},
+                                       at,
+                                       {status.color, 3, Dash::Solid, 0.35}},
+                              target, FlightPart::Tail);
+            }
             addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, target,
                           FlightPart::Dot);
         }
@@ -104,6 +113,7 @@ public:
 
 private:
     static constexpr std::size_t rows = 3;
+    static constexpr std::size_t maxTailed = 16; ///< more tails would merge into one line
 
     struct Dot
     {
@@ -140,37 +150,29 @@ public:
     {
     }
 
-    void draw()
+    MessageKinds draw()
     {
         const auto first = m_canvas.drawing.items.size();
-        auto sights = messagesOutsideStreams();
-        addEnded(sights);
+        auto messages = messagesOutsideStreams();
+        addEnded(messages);
         for (const auto& [ends, stream] : m_streams) {
             stream.draw(m_canvas, ends.first, ends.second);
         }
         if (m_highlights.isActive()) {
             dimFrom(m_canvas.drawing, first);
         }
-        name(sights);
-        // All tails are drawn before all heads, so that no tail crosses a label.
-        for (const auto& sight : sights) {
-            drawTail(sight);
+        for (auto& message : messages) {
+            placeDot(message);
         }
-        // Likewise, all dots are drawn before all labels.
-        const auto places = labelRectsFor(sights);
-        std::vector<std::pair<const VisibleMessage*, Rect>> labels;
-        for (std::size_t i = 0; i < sights.size(); ++i) {
-            const auto& sight = sights[i];
-            if (const auto room =
-                    i < places.size() ? freeRectFor(sight, places[i]) : std::nullopt) {
-                labels.emplace_back(&sight, *room);
-            } else {
-                drawDot(sight);
-            }
+        // Tails, dots and labels are three layers, so that no tail crosses a number or a label.
+        for (const auto& message : messages) {
+            drawDirection(message);
         }
-        for (const auto& [sight, room] : labels) {
-            drawLabel(*sight, room);
+        for (const auto& message : messages) {
+            drawDot(message);
         }
+        drawLabels(messages);
+        return std::move(m_kinds);
     }
 
 private:
@@ -179,14 +181,17 @@ private:
     {
         const trace::InFlightMessage* flight;
         LinkPath wire;
-        MessageLabel label;
+        MessageStyle style;
         double share = 0; ///< the fraction of the path that it has travelled
         Point at{};
-        TextItem textItem{}; ///< empty for a dot
-        double width = 10;
+        std::size_t number = 0; ///< of its choice; 0 if the dot has no number
         bool hasEnded = false;
 
-        [[nodiscard]] bool isRoutine() const { return label.voice == node::Voice::Routine; }
+        [[nodiscard]] bool isRoutine() const { return style.label.voice == node::Voice::Routine; }
+        [[nodiscard]] double radius() const
+        {
+            return number > 0 ? numberedDotRadius : isRoutine() ? 4.5 : 6;
+        }
     };
 
     /// Returns the share of its link that a message has travelled. On a cut link, the message stays
@@ -212,6 +217,23 @@ private:
         return flight.due == Instant::max() && m_capabilities.readsLines;
     }
 
+    /// Returns true if the link's traffic stands for the message, which arrives within a few
+    /// frames.
+    [[nodiscard]] bool isTooFast(const trace::InFlightMessage& flight) const
+    {
+        return m_options.trafficSpan > Duration{} && !flight.held && !isEmphasised(flight)
+            && (flight.due == Instant::max() ? m_moment.now : flight.due) - flight.sent
+            < m_options.trafficSpan / 4;
+    }
+
+    /// Returns true if the message is one of many requests or responses outside any round. Its
+    /// colour then says how long its request has waited.
+    bool isPartOfLoad(const trace::InFlightMessage& flight)
+    {
+        return !(isRecorded(flight) && roundColorOf(*m_canvas.trace, flight.message))
+            && m_requestStatuses.statusOf(flight).has_value();
+    }
+
     /// Puts the messages of busy links into streams, and returns the others.
     std::vector<VisibleMessage> messagesOutsideStreams()
     {
@@ -220,27 +242,40 @@ private:
         for (const auto& flight : flights) {
             ++onLink[linkOf(flight)];
         }
-        const bool load = m_requestStatuses.isUnderLoad();
-        std::vector<VisibleMessage> sights;
+        const bool load = !flights.empty() && m_requestStatuses.isUnderLoad();
+        std::vector<VisibleMessage> messages;
         for (const auto& flight : flights) {
-            if (hasUnknownOutcome(flight) && flight.message != m_canvas.context.state.event) {
+            if ((hasUnknownOutcome(flight) && flight.message != m_canvas.context.state.event)
+                || isTooFast(flight)) {
                 continue;
             }
-            const bool busy = !flight.held && !isEmphasised(flight)
-                && (onLink[linkOf(flight)] > maxNamedOnLink
-                    || (load && m_requestStatuses.statusOf(flight).has_value()));
+            const auto number = numberOf(flight);
+            const bool busy = !flight.held && !isEmphasised(flight) && number == 0
+                && (onLink[linkOf(flight)] > maxSingleOnLink || (load && isPartOfLoad(flight)));
             if (busy) {
                 stream(flight);
             } else if (auto wire = m_canvas.pathBetween(flight.from, flight.to)) {
-                sights.push_back({&flight, std::move(*wire), labelFor(flight), positionOf(flight)});
+                const auto& style = styleOf(flight);
+                m_kinds.try_emplace(style.kind, MessageKind{style.label.color, style.isReply});
+                messages.push_back(
+                    {&flight, std::move(*wire), style, positionOf(flight), {}, number});
             }
         }
-        return sights;
+        // The order of arrival changes when a message is delayed, and would let labels jump.
+        std::ranges::sort(messages, {}, [](const auto& each) { return each.flight->message; });
+        return messages;
+    }
+
+    [[nodiscard]] std::size_t numberOf(const trace::InFlightMessage& flight) const
+    {
+        const auto choice =
+            std::ranges::find(m_options.choices, flight.message, &ChoiceMark::message);
+        return flight.message && choice != m_options.choices.end() ? choice->number : 0;
     }
 
     /// Adds the highlighted messages that are no longer in flight, because a lesson's text refers
     /// to them. A delivered message stays next to its receiver, and a lost message stays halfway.
-    void addEnded(std::vector<VisibleMessage>& sights)
+    void addEnded(std::vector<VisibleMessage>& messages)
     {
         const auto* trace = m_canvas.trace;
         const auto& state = m_canvas.context.state;
@@ -260,65 +295,47 @@ private:
             }
             const bool lost = *end == trace::Kind::Drop;
             auto& flight = m_ended.emplace_back(trace::InFlightMessage{id, sent.node, sent.peer});
-            flight.held = lost; // draw it like a held message: dashed, and without a tail
+            flight.held = lost; // draw it like a held message: without a tail
             auto label = labelOf(*trace, id, m_options.vocabulary);
-            sights.push_back({&flight, std::move(*wire),
-                              lost ? MessageLabel{"× " + label.text, ColorRole::Bad} : label,
-                              lost ? 0.5 : 1.0});
-            sights.back().hasEnded = true;
+            messages.push_back({&flight,
+                                std::move(*wire),
+                                {lost ? MessageLabel{"× " + label.text, ColorRole::Bad} : label,
+                                 {},
+                                 isReplyMessage(*trace, id)},
+                                lost ? 0.5 : 1.0});
+            messages.back().hasEnded = true;
         }
     }
 
-    /// Returns the links that hold back heartbeats. Heartbeats pile up there, so only one per link
-    /// gets a label. If there are many such links, returns none, because their labels would hide
-    /// the other messages.
-    static std::set<NodePair> stalledLinks(const std::vector<VisibleMessage>& sights)
+    /// Returns a point that is `aside` to the right of the message's link.
+    [[nodiscard]] static Point pointOf(const VisibleMessage& message, double share, double aside)
     {
-        constexpr std::size_t maxStalled = 3;
-        std::set<NodePair> links;
-        for (const auto& sight : sights) {
-            if (sight.isRoutine() && sight.flight->held) {
-                links.insert({sight.flight->from, sight.flight->to});
-            }
-        }
-        return links.size() <= maxStalled ? links : std::set<NodePair>();
+        const auto ahead = message.wire.direction();
+        const auto point = message.wire.at(share);
+        return {point.x - ahead.y * aside, point.y + ahead.x * aside};
     }
 
-    /// Chooses the messages that get labels. Then sorts the messages: emphasised ones first, other
-    /// labelled ones next, and dots last.
-    void name(std::vector<VisibleMessage>& sights) const
+    /// Places the dot between the ends of its link, with room for its arrowhead. A dot with a
+    /// number moves along the link to a free place, and loses its number if there is none.
+    void placeDot(VisibleMessage& message)
     {
-        const auto telling = std::ranges::count(sights, false, &VisibleMessage::isRoutine);
-        const bool few = static_cast<std::size_t>(telling) <= maxNamed
-            && m_canvas.context.state.flights.size() <= maxRead
-            && m_canvas.layout.size != CardSize::Small;
-        const auto& measure = m_canvas.context.measure;
-        std::set<std::string> text;
-        auto stalled = stalledLinks(sights);
-        for (auto& sight : sights) {
-            const bool emphasised = isEmphasised(*sight.flight);
-            const bool tells = !sight.isRoutine()
-                || (sight.flight->held
-                    && stalled.erase({sight.flight->from, sight.flight->to}) > 0);
-            if (emphasised || (few && tells)) {
-                // Of several messages with the same label, only the first shows the full text.
-                const bool whole = emphasised && text.insert(sight.label.text).second;
-                sight.textItem = pillText(measure, sight.label, whole);
-                sight.width = textBounds(measure, sight.textItem).width + 16;
+        const double length = message.wire.length();
+        const double start = std::min(0.4, message.radius() / length);
+        const double end = 1 - std::min(0.5, (message.radius() + headLength) / length);
+        const double ideal = start + message.share * (end - start);
+        for (int step = 0; message.number > 0 && step < 60; ++step) {
+            const int along = step % 20;
+            const double aside = std::array{0.0, 18.0, -18.0}[static_cast<std::size_t>(step / 20)];
+            const double distance = 9.0 * (along % 2 == 0 ? along / 2 : -(along + 1) / 2);
+            message.share = std::clamp(ideal + distance / length, start, end);
+            message.at = pointOf(message, message.share, aside);
+            if (m_canvas.tryReserve(Rect{message.at.x, message.at.y}.grown(numberedDotRadius))) {
+                return;
             }
-            // Shorten the path, so that the message starts and ends beside the cards, not on top of
-            // them.
-            const auto ahead = sight.wire.direction();
-            const double height = sight.textItem.text.empty() ? sight.width : pillHeight;
-            const double inset = std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
-                                          height / std::max(0.01, std::abs(ahead.y)));
-            const double lost = std::min(1.0, inset / sight.wire.length());
-            sight.share = lost / 2 + sight.share * (1 - lost);
-            sight.at = sight.wire.at(sight.share);
         }
-        std::ranges::stable_sort(sights, {}, [this](const VisibleMessage& sight) {
-            return sight.textItem.text.empty() ? 2 : isEmphasised(*sight.flight) ? 0 : 1;
-        });
+        message.number = 0;
+        message.share = ideal;
+        message.at = message.wire.at(ideal);
     }
 
     [[nodiscard]] NodePair linkOf(const trace::InFlightMessage& flight) const
@@ -337,35 +354,56 @@ private:
         return isHovered(flight) || m_highlights.hasMessage(flight.message);
     }
 
-    [[nodiscard]] MessageLabel read(const trace::InFlightMessage& flight) const
+    [[nodiscard]] bool isRecorded(const trace::InFlightMessage& flight) const
     {
         const auto* trace = m_canvas.trace;
-        if (!flight.payload) {
-            return {"?", ColorRole::Muted};
-        }
-        const bool recorded = trace != nullptr && flight.message
-            && flight.message.value <= trace->size()
+        return trace != nullptr && flight.message && flight.message.value <= trace->size()
             && ((*trace)[flight.message].kind == trace::Kind::Send
                 || (*trace)[flight.message].kind == trace::Kind::Duplicate);
-        return recorded ? labelOf(*trace, flight.message, m_options.vocabulary)
-                        : labelOf(m_canvas.context.about, *flight.payload, flight.channel,
-                                  m_options.vocabulary);
     }
 
-    MessageLabel labelFor(const trace::InFlightMessage& flight)
+    [[nodiscard]] MessageStyle readStyle(const trace::InFlightMessage& flight) const
+    {
+        const auto& words = m_options.vocabulary;
+        if (!flight.payload) {
+            return {{"?", ColorRole::Muted}, "?"};
+        }
+        MessageStyle style{.kind = kindNameOf(*flight.payload, flight.channel, words),
+                           .isReply = flight.channel == trace::Channel::Reply};
+        if (isRecorded(flight)) {
+            const auto& trace = *m_canvas.trace;
+            style.label = labelOf(trace, flight.message, words);
+            style.label.color = messageColorOf(trace[flight.message], style.label);
+            style.isReply = isReplyMessage(trace, flight.message);
+        } else {
+            style.label = labelOf(m_canvas.context.about, *flight.payload, flight.channel, words);
+        }
+        if (style.label.voice == node::Voice::Routine) {
+            style.kind = words.translate(style.isReply ? "heartbeat reply" : "heartbeat");
+        } else if (style.label.voice == node::Voice::Refusal) {
+            style.kind = words.translate("refused");
+        }
+        return style;
+    }
+
+    const MessageStyle& styleOf(const trace::InFlightMessage& flight)
     {
         if (m_canvas.context.state.flights.size() <= maxRead || !flight.payload
             || isEmphasised(flight)) {
-            return read(flight);
+            const auto [known, isNew] = m_canvas.messageStyles.try_emplace(flight.message);
+            return isNew ? known->second = readStyle(flight) : known->second;
         }
         const auto [known, isNew] =
-            m_colors.try_emplace({flight.payload->shape().get(), flight.payload->tag()});
+            m_stylesByType.try_emplace({flight.payload->shape().get(), flight.payload->tag()});
         if (isNew) {
             // One refusal must not make all messages of its type red.
-            const auto label = read(flight);
-            known->second = label.voice == node::Voice::Plain ? label.color : ColorRole::Muted;
+            const auto style = readStyle(flight);
+            const bool isPlain = style.label.voice == node::Voice::Plain;
+            known->second = {{{}, isPlain ? style.label.color : ColorRole::Muted},
+                             kindNameOf(*flight.payload, flight.channel, m_options.vocabulary),
+                             style.isReply};
         }
-        return {{}, known->second};
+        return known->second;
     }
 
     void stream(const trace::InFlightMessage& flight)
@@ -380,124 +418,239 @@ private:
             }
             known = m_streams.emplace(ends, MessageStream(std::move(*wire))).first;
         }
-        const auto status = m_requestStatuses.statusOf(flight);
-        known->second.add(
-            flight, positionOf(flight),
-            status ? *status : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).color});
+        const auto& style = styleOf(flight);
+        const auto status = isPartOfLoad(flight)
+            ? *m_requestStatuses.statusOf(flight)
+            : RequestStatus{RequestStatus::Kind::Waits, style.label.color};
+        known->second.add(flight, positionOf(flight), status);
+        const bool isRefused = status.kind == RequestStatus::Kind::Refused;
+        m_kinds.try_emplace(isRefused ? m_options.vocabulary.translate("refused") : style.kind,
+                            MessageKind{status.color});
     }
 
-    [[nodiscard]] static HitTarget hitTargetOf(const VisibleMessage& sight)
+    void add(const VisibleMessage& message, Shape shape, FlightPart part)
     {
-        const auto& flight = *sight.flight;
-        return {sight.hasEnded ? HitTarget::Kind::Message : HitTarget::Kind::Flight, flight.message,
-                flight.from, flight.to};
+        const auto& flight = *message.flight;
+        addFlightPart(m_canvas.drawing, std::move(shape),
+                      {message.hasEnded ? HitTarget::Kind::Message : HitTarget::Kind::Flight,
+                       flight.message, flight.from, flight.to},
+                      part);
     }
 
-    void add(const VisibleMessage& sight, Shape shape, FlightPart part)
+    [[nodiscard]] double opacityOf(const VisibleMessage& message) const
     {
-        addFlightPart(m_canvas.drawing, std::move(shape), hitTargetOf(sight), part);
+        return m_highlights.isActive() && !isEmphasised(*message.flight) ? 0.55 : 1;
     }
 
-    void drawTail(const VisibleMessage& sight)
+    /// Draws the tail behind a dot. A picture that often stands still also gets an arrowhead.
+    void drawDirection(const VisibleMessage& message)
     {
-        if ((sight.hasEnded && sight.flight->held)
-            || (sight.isRoutine() && sight.textItem.text.empty())) {
+        constexpr double tailLength = 16;
+        const auto& flight = *message.flight;
+        if (message.hasEnded && flight.held) {
             return;
         }
-        const double behind = (sight.width / 2 + 26) / sight.wire.length();
-        const bool quiet = m_highlights.isActive() && !isEmphasised(*sight.flight);
-        // The arrowhead stands just outside the label or the dot, but never on the receiver's card.
-        const auto ahead = sight.wire.direction();
-        const double height = sight.textItem.text.empty() ? sight.width : pillHeight;
-        const double across = std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
-                                       height / std::max(0.01, std::abs(ahead.y)));
-        const double reach = std::min(10 + across / 2, (1 - sight.share) * sight.wire.length());
-        add(sight,
-            LineItem{sight.at,
-                     {sight.at.x + ahead.x * reach, sight.at.y + ahead.y * reach},
-                     {sight.label.color, 1.6, Dash::Solid, quiet ? 0.3 : 1.0},
-                     true},
-            FlightPart::Head);
-        if (sight.flight->held) {
-            return;
+        const auto color = message.style.label.color;
+        const double opacity = opacityOf(message);
+        const double length = message.wire.length();
+        const auto onLink = message.wire.at(message.share);
+        const auto pointAt = [&](double distance) {
+            const auto point = message.wire.at(message.share + distance / length);
+            return Point{point.x + message.at.x - onLink.x, point.y + message.at.y - onLink.y};
+        };
+        if (isHovered(flight) && !m_options.choices.empty()) {
+            // The selected choice marks its whole link. The link's own target stays below.
+            m_canvas.drawing.add(PathItem{message.wire.points, {color, 2.2}});
         }
-        add(sight,
-            LineItem{sight.wire.at(sight.share - behind),
-                     sight.at,
-                     {sight.label.color, 3, Dash::Solid, quiet ? 0.3 : 0.55}},
-            FlightPart::Tail);
+        if (!flight.held) {
+            add(message,
+                LineItem{pointAt(-message.radius() - tailLength),
+                         message.at,
+                         {color, message.isRoutine() ? 3.0 : 4.0, Dash::Solid, 0.35 * opacity}},
+                FlightPart::Tail);
+        }
+        if (flight.held || message.number > 0
+            || (m_options.labelsMessages && !message.isRoutine())) {
+            add(message,
+                LineItem{message.at,
+                         pointAt(message.radius() + headLength),
+                         {color, 1.6, Dash::Solid, opacity},
+                         true},
+                FlightPart::Head);
+        }
     }
 
-    /// Returns the label rectangles of the labelled messages, which precede the dots in `sights`.
-    [[nodiscard]] std::vector<Rect> labelRectsFor(const std::vector<VisibleMessage>& sights) const
+    void drawDot(const VisibleMessage& message)
     {
-        std::vector<MovingLabel> labels;
-        for (const auto& sight : sights) {
-            if (!sight.textItem.text.empty()) {
-                labels.push_back({sight.at, sight.wire.points.back(), sight.width, pillHeight});
+        const auto& flight = *message.flight;
+        const auto color = message.style.label.color;
+        if (isEmphasised(flight)) {
+            const double radius = message.radius() + 4;
+            const auto glow = m_highlights.hasMessage(flight.message) ? ColorRole::Cursor : color;
+            add(message, EllipseItem{message.at, radius, radius, {glow, 0.3}}, FlightPart::Glow);
+        }
+        if (message.number > 0) {
+            const auto [disc, digit] =
+                numberedDot(message.at, message.number,
+                            message.isRoutine() ? ColorRole::Muted : color, message.style.isReply);
+            add(message, disc, FlightPart::Dot);
+            add(message, digit, FlightPart::Digit);
+            return;
+        }
+        auto dot = messageDot(message.at, message.radius(), color,
+                              message.style.isReply || flight.held, opacityOf(message));
+        dot.stroke.dash = flight.held ? Dash::Dotted : Dash::Solid;
+        add(message, dot, FlightPart::Dot);
+    }
+
+    /// The messages that share a label: those of one broadcast.
+    struct LabelGroup
+    {
+        const VisibleMessage* carrier; ///< the message beside which the label stands
+        bool isHighlighted = false;
+        bool isWhole = false; ///< true if the label has the full text
+    };
+
+    /// Returns the groups that get a label, highlighted ones first. Hovering changes no other
+    /// label, so that nothing moves away under the pointer.
+    [[nodiscard]] std::vector<LabelGroup>
+    labelGroupsOf(const std::vector<VisibleMessage>& messages) const
+    {
+        constexpr std::size_t maxStalled = 3;
+        // Heartbeats pile up on a link that holds them back. Many labels for them would hide the
+        // other messages.
+        std::set<NodePair> stalled;
+        for (const auto& message : messages) {
+            if (message.isRoutine() && message.flight->held) {
+                stalled.insert({message.flight->from, message.flight->to});
             }
         }
-        return resolveLabelOverlaps(labels, m_canvas.occupied, m_options.width, m_options.height);
-    }
-
-    /// Reserves a free rectangle for a label, preferably `place`. Returns nullopt if there is no
-    /// space.
-    std::optional<Rect> freeRectFor(const VisibleMessage& sight, const Rect& place)
-    {
-        const double away =
-            std::hypot(place.centre().x - sight.at.x, place.centre().y - sight.at.y);
-        if (away < farthest && m_canvas.tryReserve(place)) {
-            return place;
+        const bool labelsAll = m_options.labelsMessages && m_canvas.layout.size != CardSize::Small;
+        std::map<std::pair<NodeId, std::string>, LabelGroup> broadcasts;
+        for (const auto& message : messages) {
+            const auto& flight = *message.flight;
+            const bool isHighlighted = m_highlights.hasMessage(flight.message);
+            const bool tells =
+                !message.isRoutine() || (flight.held && stalled.size() <= maxStalled);
+            if (message.style.label.text.empty() || !(isHighlighted || (labelsAll && tells))) {
+                continue;
+            }
+            const LabelGroup own{&message, isHighlighted, isHighlighted};
+            auto& group =
+                broadcasts.try_emplace({flight.from, message.style.label.text}, own).first->second;
+            // The message that arrives last carries the label, which thus never changes its link.
+            if (std::pair(isHighlighted, flight.due)
+                > std::pair(group.isHighlighted, group.carrier->flight->due)) {
+                group = own;
+            }
         }
-        return m_canvas.reserveNear(sight.at, sight.width, pillHeight,
-                                    isEmphasised(*sight.flight) ? 3 * farthest : farthest);
-    }
-
-    void drawDot(const VisibleMessage& sight)
-    {
-        const bool held = sight.flight->held;
-        const auto color = sight.label.color;
-        const double radius = sight.isRoutine() ? 3 : 5;
-        const bool faint =
-            sight.isRoutine() || (m_highlights.isActive() && !isEmphasised(*sight.flight));
-        add(sight,
-            EllipseItem{sight.at,
-                        radius,
-                        radius,
-                        {held ? ColorRole::Panel : color, faint ? 0.55 : 1.0},
-                        true,
-                        {color, 1.6},
-                        held},
-            FlightPart::Dot);
-    }
-
-    void drawLabel(const VisibleMessage& sight, const Rect& rect)
-    {
-        const auto& flight = *sight.flight;
-        const bool emphasised = isEmphasised(flight);
-        const auto color = sight.label.color;
-        const double radius = pillHeight / 2;
-        if (emphasised) {
-            const Stroke glow{ColorRole::Cursor, m_highlights.hasMessage(flight.message) ? 3 : 1.6,
-                              Dash::Solid, 0.6};
-            add(sight, RectItem{rect.grown(1.5), radius + 1.5, {}, false, glow, true},
-                FlightPart::Glow);
+        std::vector<LabelGroup> groups;
+        for (const auto& [key, group] : broadcasts) {
+            if (group.isHighlighted || broadcasts.size() <= maxLabels) {
+                groups.push_back(group);
+            }
         }
-        // While other elements are highlighted, a message is only an outline.
-        const bool outlined = flight.held || (m_highlights.isActive() && !emphasised);
-        add(sight,
+        std::ranges::stable_partition(groups, &LabelGroup::isHighlighted);
+        return groups;
+    }
+
+    /// Returns the ideal place of a label: beside its dot, on the outer side of the link.
+    [[nodiscard]] MovingLabel idealLabelOf(const VisibleMessage& message, double width) const
+    {
+        const auto ahead = message.wire.direction();
+        const auto middle = message.wire.at(0.5);
+        Point side{-ahead.y, ahead.x};
+        if (side.x * (middle.x - m_options.width / 2) + side.y * (middle.y - m_options.height / 2)
+            < 0) {
+            side = {-side.x, -side.y};
+        }
+        const double gap = message.radius() + 3;
+        const double away = std::min((width / 2 + gap) / std::max(0.01, std::abs(side.x)),
+                                     (pillHeight / 2 + gap) / std::max(0.01, std::abs(side.y)));
+        return {{message.at.x + side.x * away, message.at.y + side.y * away},
+                message.wire.points.back(),
+                width,
+                pillHeight};
+    }
+
+    void drawLabels(const std::vector<VisibleMessage>& messages)
+    {
+        const auto groups = labelGroupsOf(messages);
+        const auto hovered = std::ranges::find_if(
+            messages, [this](const VisibleMessage& each) { return isHovered(*each.flight); });
+        if (groups.empty() && hovered == messages.end()) {
+            return;
+        }
+        for (const auto& message : messages) {
+            if (message.number == 0 && !message.isRoutine()) {
+                m_canvas.occupied.push_back(
+                    Rect{message.at.x, message.at.y}.grown(message.radius()));
+            }
+        }
+        const auto drawn = drawLabelsOf(groups);
+        if (hovered == messages.end() || hovered->style.label.text.empty()) {
+            return;
+        }
+        const auto isItsBroadcast = [&](const VisibleMessage* carrier) {
+            return carrier->flight->from == hovered->flight->from
+                && carrier->style.label.text == hovered->style.label.text;
+        };
+        if (std::ranges::none_of(drawn, isItsBroadcast)) {
+            drawLabelsOf({{&*hovered, false, true}});
+        }
+    }
+
+    /// Draws the labels for which there is room, and returns their messages.
+    std::vector<const VisibleMessage*> drawLabelsOf(const std::vector<LabelGroup>& groups)
+    {
+        const auto& measure = m_canvas.context.measure;
+        std::vector<TextItem> texts;
+        std::vector<MovingLabel> labels;
+        for (const auto& group : groups) {
+            texts.push_back(pillText(measure, group.carrier->style.label, group.isWhole));
+            labels.push_back(
+                idealLabelOf(*group.carrier, textBounds(measure, texts.back()).width + 14));
+        }
+        const auto places =
+            resolveLabelOverlaps(labels, m_canvas.occupied, m_options.width, m_options.height);
+        std::vector<const VisibleMessage*> drawn;
+        for (std::size_t i = 0; i < groups.size(); ++i) {
+            const auto& ideal = labels[i];
+            const auto centre = places[i].centre();
+            const bool isNear =
+                std::hypot(centre.x - ideal.centre.x, centre.y - ideal.centre.y) < farthest;
+            const auto place = isNear && m_canvas.tryReserve(places[i])
+                ? places[i]
+                : m_canvas.reserveNear(groups[i].carrier->at, ideal.width, ideal.height,
+                                       groups[i].isWhole ? 3 * farthest : farthest);
+            if (place) {
+                drawLabel(groups[i], *place, std::move(texts[i]));
+                drawn.push_back(groups[i].carrier);
+            }
+        }
+        return drawn;
+    }
+
+    /// Draws a label. Only the label that the user or the lesson points at is filled.
+    void drawLabel(const LabelGroup& group, const Rect& rect, TextItem text)
+    {
+        const auto& message = *group.carrier;
+        const auto color = message.isRoutine() ? ColorRole::Muted : message.style.label.color;
+        const bool isFilled = group.isWhole && !message.flight->held;
+        add(message,
             RectItem{rect,
-                     radius,
-                     {outlined ? ColorRole::Panel : color},
+                     pillHeight / 2,
+                     {isFilled ? color : ColorRole::Panel},
                      true,
-                     {color, 1.2, flight.held ? Dash::Dashed : Dash::Solid},
-                     outlined},
+                     {color, 1, message.flight->held ? Dash::Dashed : Dash::Solid, 0.7},
+                     !isFilled},
             FlightPart::Pill);
-        auto words = sight.textItem;
-        words.at = {rect.centre().x, rect.centre().y + 0.35 * words.size};
-        words.color = outlined ? color : ColorRole::Panel;
-        add(sight, std::move(words), FlightPart::Text);
+        text.at = {rect.centre().x, rect.centre().y + 0.35 * text.size};
+        text.color = isFilled ? ColorRole::Panel : color;
+        add(message, std::move(text), FlightPart::Text);
     }
+
+    static constexpr double headLength = 9;
 
     LinkCanvas& m_canvas;
     const TopologyOptions& m_options;
@@ -506,15 +659,16 @@ private:
     ReplayMoment m_moment;
     RequestStatusFinder m_requestStatuses;
     std::list<trace::InFlightMessage> m_ended{};
-    std::map<std::pair<const describe::Shape*, std::uint16_t>, ColorRole> m_colors{};
+    std::map<std::pair<const describe::Shape*, std::uint16_t>, MessageStyle> m_stylesByType{};
+    MessageKinds m_kinds{};
     std::map<std::pair<NodeId, NodeId>, MessageStream> m_streams{};
 };
 
 } // namespace
 
-void drawMessagesInFlight(LinkCanvas& wiring)
+MessageKinds drawMessagesInFlight(LinkCanvas& wiring)
 {
-    InFlightPainter(wiring).draw();
+    return InFlightPainter(wiring).draw();
 }
 
 } // namespace lightcone::render

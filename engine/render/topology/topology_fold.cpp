@@ -13,7 +13,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t maxUnfoldedCards = 12;
-constexpr double areaPerCard = 17'000; ///< in square pixels, including the gaps around the card
+constexpr double areaPerCard = 7000; ///< in square pixels, for a small card and its gaps
 
 /// Returns the node's epoch, or nullopt if it has none or the protocol's card currently hides it.
 std::optional<std::uint64_t> shownEpochOf(const trace::RunInfo& about, const trace::NodeState& node)
@@ -91,7 +91,8 @@ ShownCluster::ShownCluster(const trace::RunInfo& about, const trace::ClusterStat
     }
     const auto count = this->about().members.size();
     if (!options.foldsEqual || options.zoom.factor > 1 || count <= maxUnfoldedCards
-        || static_cast<double>(count) * areaPerCard <= options.width * options.height) {
+        || static_cast<double>(count) * areaPerCard
+            <= options.width * (options.height - options.toolbarHeight)) {
         return;
     }
     std::map<std::string, std::vector<NodeId>> groups;

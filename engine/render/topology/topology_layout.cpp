@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <optional>
 #include <set>
 #include <utility>
@@ -23,7 +24,12 @@ constexpr double clientHeight = 40;
 constexpr double narrowestClient = 116;
 constexpr double widestClient = 190;
 constexpr double clientGap = 8;
-constexpr double stageCorner = 26; ///< stays free for the window's buttons
+constexpr double compactClientStrip = 116;
+constexpr double compactClientHeight = 26;
+/// With up to `maxRoomyMembers` members, the layout tries to keep this many pixels of each link
+/// visible, so that messages can be followed and links can be clicked.
+constexpr double minLinkLength = 80;
+constexpr std::size_t maxRoomyMembers = 5;
 
 /// The members in layout order, and the rows that they form. A ring layout has no rows.
 struct MemberRows
@@ -33,6 +39,7 @@ struct MemberRows
     /// True if the protocol's card defines no facts. The nodes' cards then need space for badges
     /// and data.
     bool isSilent = false;
+    bool hasShortNames = true; ///< true if each name fits into a disc
     std::vector<std::vector<std::size_t>> regions{}; ///< each region's indexes into `members`
 };
 
@@ -51,6 +58,17 @@ bool isBypassed(const trace::RunInfo& about, std::uint32_t tier)
     });
 }
 
+/// Estimates the width of a name in a node's font. The layout must not depend on the host's fonts.
+double estimatedWidthOf(const std::string& name)
+{
+    double width = 0;
+    for (const char letter : name) {
+        const auto byte = static_cast<unsigned char>(letter);
+        width += byte >= 0xE0 ? 13 : (byte & 0xC0U) == 0x80 ? 0 : 7;
+    }
+    return width;
+}
+
 /// Arranges the members in one row per tier, with two exceptions. Consecutive single-node tiers
 /// with the same role share a row as a chain. A single node that the data path skips joins the
 /// previous tier's row.
@@ -59,6 +77,7 @@ MemberRows castOf(const trace::RunInfo& about)
     MemberRows cast{{}, {}, about.card.pictures.facts.empty()};
     for (const auto& member : about.members) {
         cast.members.push_back(&member);
+        cast.hasShortNames = cast.hasShortNames && estimatedWidthOf(member.name) <= 56;
     }
     std::ranges::stable_sort(cast.members, {}, &node::Member::tier);
     for (const auto& region : about.regions) {
@@ -94,7 +113,8 @@ MemberRows castOf(const trace::RunInfo& about)
     return cast;
 }
 
-/// Returns the clients to draw: those in the run's configuration, and those that appeared later.
+/// Returns the clients that get a place: those in the run's configuration, and those that appeared
+/// later.
 std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterState& state,
                               const TopologyOptions& options)
 {
@@ -116,16 +136,25 @@ std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterS
         }
     }
     std::vector<NodeId> clients(all.begin(), all.end());
-    const auto isUnused = [&](NodeId client) {
-        const auto* node = state.node(client);
-        return options.hidesUnusedClients && all.size() <= maxClientCards && client != clientId(1)
-            && node != nullptr && trace::CardEvaluator(about, *node).holds("begun=0");
-    };
     std::erase_if(clients, [&](NodeId client) {
-        return !staging.shows("clients") || !staging.shows(client) || isUnused(client);
+        return !staging.shows("clients") || !staging.shows(client);
     });
     std::ranges::sort(clients, [&about](NodeId a, NodeId b) { return about.precedes(a, b); });
     return clients;
+}
+
+/// Removes the clients that have never sent a request. Their places stay free, so that no client
+/// moves when another one appears.
+void removeUnusedClients(TopologyLayout& layout, const trace::RunInfo& about,
+                         const trace::ClusterState& state)
+{
+    std::erase_if(layout.clients, [&](const auto& each) {
+        const auto* node = state.node(each.first);
+        return each.first != clientId(1) && node != nullptr
+            && trace::CardEvaluator(about, *node).holds("begun=0");
+    });
+    std::erase_if(layout.captions,
+                  [&](const auto& each) { return layout.find(each.first) == nullptr; });
 }
 
 /// The areas for members and clients. The clients' strip is reserved even if there are no clients
@@ -135,11 +164,15 @@ struct StageAreas
     Rect members;
     Rect clients;
     bool isWide = false;
+    bool hasCompactClients = false;
 };
 
 Rect wholeAreaOf(const TopologyOptions& options)
 {
-    const double top = options.title.empty() ? 16 : options.subtitle.empty() ? 40 : 56;
+    const double top = options.toolbarHeight > 0 ? options.toolbarHeight + 8
+        : options.title.empty()                  ? 16
+        : options.subtitle.empty()               ? 40
+                                                 : 56;
     return {16, top, std::max(40.0, options.width - 32), std::max(40.0, options.height - top - 16)};
 }
 
@@ -148,22 +181,64 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
     const auto all = wholeAreaOf(options);
     const bool isRing = cast.rows.empty();
     if (!stagingOf(options.vocabulary).shows("clients")) {
-        return {all.grown(-8), {}, isWideStage(options)};
+        return {all.grown(-8), {}, hasClientsAtLeft(options)};
     }
-    if (isWideStage(options)) {
-        const double strip = std::min(140.0, all.width / 4);
-        const double taken = stageCorner + strip + (isRing ? 30 : 0);
+    if (hasClientsAtLeft(options)) {
+        // A lesson's texts speak of single requests, so its clients keep their full cards.
+        const bool isCompact = !options.vocabulary.staging;
+        const double strip = std::min(isCompact ? compactClientStrip : 150, all.width / 4);
+        const double taken = strip + (isCompact ? 4 : 30);
         return {{all.x + taken, all.y, std::max(40.0, all.width - taken), all.height},
-                {all.x + stageCorner, all.y, strip, all.height},
-                true};
+                {all.x + 2, all.y, strip, all.height},
+                true,
+                isCompact};
     }
     // If this is the only picture on the stage, leave a gap that can show a response in flight.
     const double apart =
         stagingOf(options.vocabulary).hasSinglePicture() && all.height > 320 ? 40 : 16;
     const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
     return {{all.x, isRing ? all.y : all.y + clientHeight, all.width, rest},
-            {all.x + stageCorner, isRing ? all.y + all.height - clientHeight : all.y,
-             std::max(40.0, all.width - 2 * stageCorner), clientHeight}};
+            {all.x + 26, isRing ? all.y + all.height - clientHeight : all.y,
+             std::max(40.0, all.width - 52), clientHeight}};
+}
+
+/// Places the clients as small boxes in a column, between the space for a hint and the space for
+/// the legend of messages.
+void layOutCompactClients(TopologyLayout& layout, const Rect& strip,
+                          const std::vector<NodeId>& clients, const trace::RunInfo& about)
+{
+    constexpr double fullPitch = compactClientHeight + 2 * nodeLineHeight + 10;
+    const double legend = std::min(kindRowHeight * maxKindRows, strip.height / 3);
+    const double top = strip.y + std::min(24.0, strip.height / 12);
+    const double room = strip.y + strip.height - legend - top;
+    const double maximum = room / (compactClientHeight + 4);
+    const bool isCrowded = static_cast<double>(clients.size())
+        > std::clamp(maximum, 1.0, static_cast<double>(maxClientCards));
+    const double count = isCrowded ? 1 : static_cast<double>(clients.size());
+    const double pitch = std::min(fullPitch, room / count);
+    const double lines =
+        std::clamp(std::floor((pitch - compactClientHeight - 2) / nodeLineHeight), 0.0, 2.0);
+    double y =
+        std::max(top,
+                 std::min(strip.centre().y - compactClientHeight / 2 - pitch * (count - 1) / 2,
+                          top + room - pitch * count));
+    layout.hasCompactClients = true;
+    for (const auto client : clients) {
+        const double width =
+            isCrowded ? 80 : std::max(40.0, estimatedWidthOf(about.nameOf(client)) + 16);
+        const Rect box{strip.x, std::round(y), std::min(width, strip.width), compactClientHeight};
+        layout.clients[client] = box;
+        if (!isCrowded || layout.clients.begin()->first == client) {
+            layout.captions[client] = {
+                {box.x, box.y + box.height + 1, strip.width, lines * nodeLineHeight},
+                NodeCaption::Side::Right};
+        }
+        y += isCrowded ? 0 : pitch;
+    }
+    if (isCrowded) {
+        layout.sharedClientCard = layout.clients.begin()->second;
+        layout.sharedClientCount = clients.size();
+    }
 }
 
 void layOutClients(TopologyLayout& layout, const StageAreas& ground,
@@ -212,6 +287,10 @@ struct CardArrangement
     CardSize size = CardSize::Small;
     CardRects rects{};
     bool hasClientsInRegions = false;
+    bool hasDiscs = false;
+    bool hasColumns = false;
+    std::vector<NodeCaption> captions{}; ///< one for each of `rects`, or none
+    double shortestLink = std::numeric_limits<double>::max(); ///< between members
 };
 
 /// Adjusts a card size for a lesson: removes the line for hidden facts, and adds space for gauges.
@@ -257,9 +336,7 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
         }
         first += row.count;
     }
-    const double above =
-        // Space for the window's buttons or the clients.
-        regionHeading + (cast.rows.empty() ? 26 : 6);
+    const double above = regionHeading + 6;
     const double spare = area.height - above - 2 - choice.extent.height;
     const double step = spare / static_cast<double>(std::max<std::size_t>(lines, 2) - 1);
     const bool isWhole = !std::ranges::contains(places, 0.0, &Rect::width);
@@ -279,9 +356,7 @@ std::optional<CardArrangement> seatWithClientsInRegions(const MemberRows& cast,
                                                         const TopologyOptions& options)
 {
     constexpr double narrowest = 112;
-    auto area = wholeAreaOf(options);
-    area.x += stageCorner;
-    area.width -= stageCorner;
+    const auto area = wholeAreaOf(options);
     for (auto choice : std::span(cardChoices).subspan(1)) {
         choice.extent.width = std::max(choice.extent.width, narrowest);
         choice.narrowest = narrowest;
@@ -292,8 +367,96 @@ std::optional<CardArrangement> seatWithClientsInRegions(const MemberRows& cast,
     return std::nullopt;
 }
 
+/// Arranges the members as discs on a ring, preferably with links of the length `apart`.
+std::optional<CardArrangement> seatAsDiscs(const MemberRows& cast, const Rect& area,
+                                           const TopologyOptions& options, double apart)
+{
+    constexpr std::size_t maxCaptioned = 12;
+    const auto& staging = stagingOf(options.vocabulary);
+    if (!cast.rows.empty() || !cast.hasShortNames || staging.gaugesOnCards > 0
+        || cast.members.size() > maxCaptioned) {
+        return std::nullopt;
+    }
+    // A caption has lines for the role and the fact, and a button needs a little more than a line.
+    const CardExtent caption{cast.isSilent ? 140.0 : 104.0,
+                             (cast.isSilent ? 3 : 2) * nodeLineHeight + 4};
+    std::optional<CardArrangement> best;
+    for (const double diameter : {62.0, 54.0}) {
+        auto found = layOutDiscs(area, diameter, caption, cast.members.size(), apart);
+        const double gap = found ? shortestGapOf(found->discs, true) : 0;
+        if (found && (!best || best->shortestLink < apart)) {
+            best = {.size = CardSize::Large,
+                    .rects = std::move(found->discs),
+                    .hasDiscs = true,
+                    .captions = std::move(found->captions),
+                    .shortestLink = gap};
+        }
+    }
+    return best;
+}
+
+/// Returns the smallest gap between members that exchange messages: those of different rows, and
+/// those of a chain.
+double shortestLinkInRows(const CardRects& cards, const std::vector<CardRow>& rows)
+{
+    std::vector<std::size_t> rowOf;
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        rowOf.insert(rowOf.end(), rows[row].count, row);
+    }
+    double shortest = std::numeric_limits<double>::max();
+    for (std::size_t a = 0; a < cards.size(); ++a) {
+        for (auto b = a + 1; b < cards.size(); ++b) {
+            if (rowOf[a] != rowOf[b] || rows[rowOf[a]].isChain) {
+                shortest = std::min(shortest, shortestGapOf({cards[a], cards[b]}, false));
+            }
+        }
+    }
+    return shortest;
+}
+
+/// Arranges the tiers. Beside the clients, they become columns or rows, whichever gives longer
+/// links.
+std::optional<CardArrangement> seatInTiers(const MemberRows& cast, const StageAreas& ground,
+                                           const CardChoice& choice, double apart)
+{
+    auto rows = cast.rows;
+    for (auto& row : rows) {
+        // Beside the clients, narrow cards are no option, because columns can keep the full width.
+        const double narrowest = ground.isWide && choice.size == CardSize::Large
+            ? 0.85 * choice.extent.width
+            : choice.narrowest;
+        row.narrowest = std::clamp(row.narrowest, narrowest, choice.extent.width);
+    }
+    using enum RowDirection;
+    std::optional<CardArrangement> best;
+    for (const auto direction : ground.isWide ? std::vector{Rightwards, DownBesideClients}
+                                              : std::vector{DownFromClients}) {
+        auto area = ground.members;
+        if (direction == Rightwards && ground.hasCompactClients) {
+            // The clients' links start at their small boxes, so the first gap may overlap the
+            // strip.
+            area.x -= compactClientStrip / 4;
+            area.width += compactClientStrip / 4;
+        }
+        auto places = layOutInRows(area, choice.extent, rows, choice.between, direction);
+        if (!places || std::ranges::min(*places, {}, &Rect::x).x < ground.members.x - 0.5) {
+            continue;
+        }
+        const double link = shortestLinkInRows(*places, rows);
+        if (!best || (best->shortestLink < apart && link > best->shortestLink)) {
+            best = {.size = choice.size,
+                    .rects = std::move(*places),
+                    .hasColumns = direction == Rightwards,
+                    .shortestLink = link};
+        }
+    }
+    return best;
+}
+
+/// Returns the first arrangement that fits, from the largest cards to the smallest. `apart` is the
+/// length that links should have.
 CardArrangement seat(const MemberRows& cast, const StageAreas& ground,
-                     const TopologyOptions& options)
+                     const TopologyOptions& options, double apart)
 {
     // On a ring, wide cards would leave no room for the messages between them.
     const std::size_t onRing = cast.members.size() > 5 && ground.members.width < 500 ? 3 : 2;
@@ -305,17 +468,23 @@ CardArrangement seat(const MemberRows& cast, const StageAreas& ground,
             return {cardChoices[i].size, std::move(*places)};
         }
     }
+    if (auto discs = seatAsDiscs(cast, ground.members, options, apart)) {
+        return std::move(*discs);
+    }
     for (auto i = first; i < cardChoices.size(); ++i) {
         const auto choice = staged(cardChoices[i], options);
-        auto rows = cast.rows;
-        for (auto& row : rows) {
-            row.narrowest = std::clamp(row.narrowest, choice.narrowest, choice.extent.width);
+        if (!cast.rows.empty()) {
+            if (auto tiers = seatInTiers(cast, ground, choice, apart)) {
+                return std::move(*tiers);
+            }
+            continue;
         }
-        auto places = rows.empty()
-            ? layOutOnRing(ground.members, choice.extent, cast.members.size())
-            : layOutInRows(ground.members, choice.extent, rows, choice.between, ground.isWide);
-        if (places) {
-            return {choice.size, std::move(*places)};
+        const bool isDisc = choice.size == CardSize::Small
+            && std::ranges::all_of(cast.members,
+                                   [](const auto* each) { return each->name.size() <= 3; });
+        if (auto places = layOutOnRing(ground.members, isDisc ? CardExtent{28, 28} : choice.extent,
+                                       cast.members.size())) {
+            return {.size = choice.size, .rects = std::move(*places), .hasDiscs = isDisc};
         }
     }
     return {CardSize::Small,
@@ -326,6 +495,7 @@ TopologyOptions inUnits(TopologyOptions options, double scale)
 {
     options.width /= scale;
     options.height /= scale;
+    options.toolbarHeight /= scale;
     return options;
 }
 
@@ -337,39 +507,44 @@ std::vector<double> scalesFor(const TopologyOptions& options, std::size_t member
     }
     // Cards with gauges are higher, and messages still need room between them.
     const double more = gaugeSpaceOf(options, CardSize::Large) * (members > 3 ? 3 : 1);
-    const double room = std::min({options.width / (usualStage.width + more),
-                                  options.height / (usualStage.height + more), maxScale});
+    const double room =
+        std::min({options.width / (usualStage.width + more),
+                  (options.height - options.toolbarHeight) / (usualStage.height + more), maxScale});
     const double maximum = std::floor(room * 10) / 10;
     return maximum > 1 ? std::vector{maximum, (maximum + 1) / 2, 1.0} : std::vector{1.0};
 }
 
-void movePerson(TopologyLayout& layout, const TopologyOptions& options)
+void moveDraggedNodes(TopologyLayout& layout, const TopologyOptions& options)
 {
-    const auto move = [&](Rect& rect, Point share) {
-        const double x = share.x * options.width - rect.width / 2;
-        const double y = share.y * options.height - rect.height / 2;
-        rect.x = std::clamp(x, 4.0, std::max(4.0, options.width - rect.width - 4));
-        rect.y = std::clamp(y, 4.0, std::max(4.0, options.height - rect.height - 4));
+    const auto move = [&](NodeId node, Rect& rect, Point share) {
+        const auto caption = layout.captions.find(node);
+        const auto& other = caption != layout.captions.end() ? caption->second.rect : rect;
+        // The caption moves with its node, and both stay inside the picture.
+        const auto limited = [](double by, double low, double high) {
+            return std::clamp(by, low, std::max(low, high));
+        };
+        const Point by{
+            limited(share.x * options.width - rect.centre().x, 4 - std::min(rect.x, other.x),
+                    options.width - 4 - std::max(rect.x + rect.width, other.x + other.width)),
+            limited(share.y * options.height - rect.centre().y,
+                    options.toolbarHeight + 4 - std::min(rect.y, other.y),
+                    options.height - 4 - std::max(rect.y + rect.height, other.y + other.height))};
+        rect.x += by.x;
+        rect.y += by.y;
+        if (caption != layout.captions.end()) {
+            caption->second.rect.x += by.x;
+            caption->second.rect.y += by.y;
+        }
     };
     for (const auto& [node, share] : options.positions) {
         if (const auto member = layout.nodes.find(node); member != layout.nodes.end()) {
-            move(member->second, share);
+            move(node, member->second, share);
         }
         const auto client = layout.clients.find(node);
         if (client != layout.clients.end() && layout.sharedClientCount == 0) {
-            move(client->second, share);
+            move(node, client->second, share);
         }
     }
-}
-
-/// Clamps the zoom so that the visible area stays inside the picture.
-Zoom within(double factor, Point centre)
-{
-    const double kept = std::clamp(factor, 1.0, Zoom::maxFactor);
-    const double minimum = 0.5 / kept;
-    return {
-        kept,
-        {std::clamp(centre.x, minimum, 1 - minimum), std::clamp(centre.y, minimum, 1 - minimum)}};
 }
 
 } // namespace
@@ -389,38 +564,11 @@ const Rect* TopologyLayout::find(NodeId node) const
     return found != all.end() ? &found->second : nullptr;
 }
 
-Point Zoom::toViewport(Point whole, double width, double height) const
+UnitLayout layOutInUnits(const ShownCluster& shown, const TopologyOptions& options)
 {
-    return {(whole.x - centre.x * width) * factor + width / 2,
-            (whole.y - centre.y * height) * factor + height / 2};
-}
-
-Point Zoom::toPicture(Point seen, double width, double height) const
-{
-    return {(seen.x - width / 2) / factor + centre.x * width,
-            (seen.y - height / 2) / factor + centre.y * height};
-}
-
-Zoom Zoom::zoomedAround(Point seen, double newFactor, double width, double height) const
-{
-    const double kept = std::clamp(newFactor, 1.0, maxFactor);
-    const auto still = toPicture(seen, width, height);
-    return within(kept,
-                  {(still.x - (seen.x - width / 2) / kept) / std::max(1.0, width),
-                   (still.y - (seen.y - height / 2) / kept) / std::max(1.0, height)});
-}
-
-Zoom Zoom::moved(Point by, double width, double height) const
-{
-    return within(factor,
-                  {centre.x - by.x / factor / std::max(1.0, width),
-                   centre.y - by.y / factor / std::max(1.0, height)});
-}
-
-UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState& state,
-                         const TopologyOptions& options)
-{
+    const auto& about = shown.about();
     UnitLayout placed;
+    auto& layout = placed.layout;
     const auto cast = castOf(about);
     StageAreas ground;
     CardArrangement arrangement;
@@ -429,58 +577,79 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
         scale = tried;
         placed.options = inUnits(options, scale);
         ground = stageAreasOf(cast, placed.options);
+        // One more pixel, because positions are rounded.
+        const double apart = (minLinkLength + 1) / scale;
         const auto inRegions = hasClientsInRegions(about, options)
             ? seatWithClientsInRegions(cast, placed.options)
             : std::nullopt;
         arrangement = inRegions    ? *inRegions
             : cast.members.empty() ? CardArrangement{CardSize::Large}
-                                   : seat(cast, ground, options);
-        if (arrangement.size == CardSize::Large) {
+                                   : seat(cast, ground, placed.options, apart);
+        if (arrangement.size == CardSize::Large
+            && (arrangement.shortestLink >= apart || cast.members.size() > maxRoomyMembers)) {
             break;
         }
     }
-    placed.layout.size = arrangement.size;
+    layout.size = arrangement.size;
+    layout.hasDiscs = arrangement.hasDiscs;
+    layout.hasColumns = arrangement.hasColumns;
+    layout.folded = shown.folded();
     // Whole pixels keep borders sharp.
     const auto whole = [scale](double place) { return std::round(place * scale) / scale; };
     for (std::size_t i = 0; i < cast.members.size(); ++i) {
         const auto& rect = arrangement.rects[i];
-        placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
-                                                    rect.height};
+        const double width = whole(rect.width);
+        layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), width,
+                                             layout.hasDiscs ? width : rect.height};
+        if (!arrangement.captions.empty()) {
+            layout.captions[cast.members[i]->id] = arrangement.captions[i];
+        }
     }
-    const auto clients = clientsIn(about, state, options);
+    const auto clients = clientsIn(about, shown.state(), options);
     if (!clients.empty() && !arrangement.hasClientsInRegions) {
-        layOutClients(placed.layout, ground, clients);
+        ground.hasCompactClients ? layOutCompactClients(layout, ground.clients, clients, about)
+                                 : layOutClients(layout, ground, clients);
     }
-    movePerson(placed.layout, placed.options);
+    if (options.hidesUnusedClients && layout.sharedClientCount == 0) {
+        removeUnusedClients(layout, about, shown.state());
+    }
+    moveDraggedNodes(layout, placed.options);
     if (arrangement.hasClientsInRegions) {
-        layOutClientsInRegions(placed.layout, about, clients);
+        layOutClientsInRegions(layout, about, clients);
     }
-    moveClientsToTheirSides(placed.layout, state, placed.options);
-    const auto zoom = within(options.zoom.factor, options.zoom.centre);
+    if (options.vocabulary.staging) {
+        moveClientsToTheirSides(layout, shown.state(), placed.options);
+    }
+    const auto zoom = options.zoom.moved({}, options.width, options.height); // clamps the zoom
     placed.factor = scale * zoom.factor;
     placed.offset = zoom.toViewport({}, options.width, options.height);
     return placed;
 }
 
-TopologyLayout layOutNodes(const trace::RunInfo& about, const trace::ClusterState& state,
-                           const TopologyOptions& options)
+TopologyLayout UnitLayout::inPixels() const
 {
-    const ShownCluster shown(about, state, options);
-    auto placed = layOutInUnits(shown.about(), shown.state(), options);
-    placed.layout.folded = shown.folded();
     const auto enlarge = [&](Rect& rect) {
-        rect = {rect.x * placed.factor + placed.offset.x, rect.y * placed.factor + placed.offset.y,
-                rect.width * placed.factor, rect.height * placed.factor};
+        rect = {rect.x * factor + offset.x, rect.y * factor + offset.y, rect.width * factor,
+                rect.height * factor};
     };
-    auto& layout = placed.layout;
-    for (auto* rects : {&layout.nodes, &layout.clients}) {
+    auto result = layout;
+    for (auto* rects : {&result.nodes, &result.clients}) {
         for (auto& [node, rect] : *rects) {
             enlarge(rect);
         }
     }
-    enlarge(layout.sharedClientCard);
-    layout.scale = placed.factor;
-    return layout;
+    for (auto& [node, caption] : result.captions) {
+        enlarge(caption.rect);
+    }
+    enlarge(result.sharedClientCard);
+    result.scale = factor;
+    return result;
+}
+
+TopologyLayout layOutNodes(const trace::RunInfo& about, const trace::ClusterState& state,
+                           const TopologyOptions& options)
+{
+    return layOutInUnits(ShownCluster(about, state, options), options).inPixels();
 }
 
 } // namespace lightcone::render

@@ -21,6 +21,7 @@ struct LinkStatus
 {
     std::array<const trace::LinkState*, 2> states{};
     std::array<bool, 2> carries{}; ///< true if data flows in this direction
+    bool isUsual = false; ///< true if the link is also drawn while it has no fault
 
     [[nodiscard]] bool isCut(std::size_t way) const
     {
@@ -54,6 +55,9 @@ public:
         }
         if (showsLinks && m_members.size() <= maxMeshNodes) {
             quietLinks();
+        }
+        for (auto& [pair, link] : m_links) {
+            link.isUsual = true;
         }
         ofClients(exchanges);
         for (const auto& link : m_context.state.links) {
@@ -242,8 +246,8 @@ public:
             line(m_wire, {ColorRole::Cursor, 5, Dash::Solid, 0.3});
         }
         const Stroke cut{ColorRole::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};
-        const Stroke way{ColorRole::Faint, amongMany ? 1.1 : 1.4, Dash::Solid,
-                         amongMany ? 0.55 : 0.7};
+        const Stroke way{ColorRole::Faint, amongMany ? 1.1 : 1.3, Dash::Solid,
+                         amongMany ? 0.45 : 0.55};
         if (m_facts.isCut(0) && m_facts.isCut(1)) {
             line(m_wire, cut);
             scissors();
@@ -393,12 +397,16 @@ void drawLinks(LinkCanvas& wiring, const ClientOperations& exchanges)
     std::size_t changed = 0;
     for (const auto& [pair, facts] : LinkFinder(wiring).find(exchanges)) {
         changed += facts.isChanged() ? 1 : 0;
-        // Links that cross the partition wall are not drawn, because the wall represents them.
+        // The wall stands for the links that cross it, so they get no scissors and take no click.
         const auto one = sides.find(pair.first);
         const auto other = sides.find(pair.second);
         const bool walled = !sides.empty() && facts.isCut(0) && facts.isCut(1)
             && (one == sides.end() || other == sides.end() || one->second != other->second);
-        if (auto wire = walled ? std::nullopt : wiring.pathBetween(pair.first, pair.second)) {
+        auto wire =
+            walled && !facts.isUsual ? std::nullopt : wiring.pathBetween(pair.first, pair.second);
+        if (wire && walled) {
+            wiring.drawing.add(PathItem{wire->points, {ColorRole::Faint, 1, Dash::Dashed, 0.3}});
+        } else if (wire) {
             links.emplace_back(wiring, pair, facts, std::move(*wire));
         }
     }

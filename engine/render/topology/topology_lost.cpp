@@ -38,7 +38,8 @@ public:
         const bool routine = text.voice == node::Voice::Routine;
         // Overlapping labels are unreadable, so only the newest lost message on a link gets a
         // label. The label's whole falling path must also be free.
-        if (!routine && !text.text.empty() && m_canvas.layout.size != CardSize::Small
+        if (options.labelsMessages && !routine && !text.text.empty()
+            && m_canvas.layout.size != CardSize::Small
             && m_fallen.insert({drop.node, drop.peer}).second) {
             const auto words = pillText(m_canvas.context.measure, text, false);
             const double width = textBounds(m_canvas.context.measure, words).width + 30;

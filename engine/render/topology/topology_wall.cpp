@@ -13,7 +13,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr double wallWidth = 4;
+constexpr double wallWidth = 3;
 constexpr std::size_t maxTiedCards = 6;
 
 /// The links that are cut in both directions.
@@ -114,13 +114,18 @@ std::vector<SideShape> shapesOfSides(const SideByNode& sides, const TopologyLayo
         shapes.resize(std::max(shapes.size(), side + 1));
         shapes[side].cards.push_back(*layout.find(node));
     }
+    const auto cards = shapes[1].cards;
+    for (const auto& [node, caption] : layout.captions) {
+        if (const auto side = sides.find(node); side != sides.end()) {
+            shapes[side->second].cards.push_back(coreOfCaption(caption));
+        }
+    }
     if (const auto poles = shapes.size() == 2 ? polesOfSides(shapes[0], shapes[1]) : std::nullopt) {
         shapes[0].cards = {Rect{poles->first.x, poles->first.y}};
         shapes[1].cards = {Rect{poles->second.x, poles->second.y}};
         return shapes;
     }
     // Only the second side gets ties, because the ties of two sides could cross.
-    const auto& cards = shapes[1].cards;
     for (std::size_t a = 0; a < cards.size() && cards.size() <= maxTiedCards; ++a) {
         for (auto b = a + 1; b < cards.size(); ++b) {
             const auto from = cards[a].centre();
@@ -253,7 +258,7 @@ Rect walledArea(const LinkCanvas& wiring, const SideByNode& sides)
 {
     const auto& options = wiring.context.options;
     double left = 10;
-    double top = 10;
+    double top = options.toolbarHeight + 10;
     double bottom = options.height - 10;
     for (const auto& [client, card] : wiring.layout.clients) {
         const auto all = [&](auto lies) {
@@ -334,16 +339,16 @@ void labelWall(LinkCanvas& wiring, const std::vector<Point>& wall, bool hovered)
         return wiring.context.measure.width(text, Typeface::UiBold, 10.5) + 14;
     };
     const double width = std::max(widthOf(name), widthOf(offer));
-    const Rect windowButtons{0, 0, 36, 58};
     for (std::size_t i = 2; i < wall.size(); ++i) {
         const auto& at = wall[i % 2 == 0 ? i / 2 : wall.size() - 1 - i / 2];
         const Rect plate{at.x - width / 2, at.y - 9, width, 18};
         if (plate.x >= 10 && plate.y >= 10 && plate.x + width <= wiring.context.options.width - 10
-            && !plate.overlaps(windowButtons) && wiring.tryReserve(plate)) {
-            wiring.drawing.add(RectItem{plate, 3, {ColorRole::Bad}}, target);
+            && wiring.tryReserve(plate)) {
+            wiring.drawing.add(
+                RectItem{plate, 9, {ColorRole::Panel}, true, {ColorRole::Bad, 1.3}, true}, target);
             wiring.drawing.add(TextItem{{at.x, at.y + 3.7},
                                         hovered ? offer : name,
-                                        ColorRole::Panel,
+                                        ColorRole::Bad,
                                         10.5,
                                         Typeface::UiBold,
                                         Align::Centre},
@@ -378,6 +383,9 @@ ClientGaps gapsAround(const Rect& card, NodeId client, const TopologyLayout& lay
     for (const auto& [node, other] : layout.nodes) {
         const double gap = gapBetween(card, other);
         gaps.toAnyCard = std::min(gaps.toAnyCard, gap);
+        if (const auto caption = layout.captions.find(node); caption != layout.captions.end()) {
+            gaps.toAnyCard = std::min(gaps.toAnyCard, gapBetween(card, caption->second.rect));
+        }
         if (const auto side = sides.find(node); side != sides.end()) {
             auto& nearest = side->second == sides.at(client) ? gaps.toOwnSide : gaps.toOtherSides;
             nearest = std::min(nearest, gap);
@@ -398,10 +406,9 @@ std::optional<Rect> positionOnOwnSide(NodeId client, const TopologyLayout& layou
     constexpr int steps = 24;
     constexpr double minGap = 16; // leaves space for the label below the card
     constexpr double maxWidth = 132;
-    const Rect windowButtons{0, 0, 40, 60};
     auto card = layout.clients.at(client);
     card.width = std::min(card.width, maxWidth);
-    const double top = options.title.empty() ? 20 : 56;
+    const double top = options.toolbarHeight + (options.title.empty() ? 20 : 56);
     const Rect range{20, top, options.width - card.width - 44,
                      options.height - card.height - top - 24};
     std::optional<Rect> best;
@@ -412,8 +419,7 @@ std::optional<Rect> positionOnOwnSide(NodeId client, const TopologyLayout& layou
             card.y = std::round(range.y + range.height * row / steps);
             const auto gaps = gapsAround(card, client, layout, sides);
             const double score = gaps.toOtherSides - gaps.toOwnSide / 2;
-            if (gaps.isOnOwnSide() && gaps.toAnyCard >= minGap && !card.overlaps(windowButtons)
-                && score > bestScore) {
+            if (gaps.isOnOwnSide() && gaps.toAnyCard >= minGap && score > bestScore) {
                 best = card;
                 bestScore = score;
             }

@@ -1,8 +1,6 @@
 #include "engine/render/causes/perspective.h"
 
-#include "engine/render/drawing/fitting.h"
 #include "engine/trace/capabilities.h"
-#include "engine/trace/duration_text.h"
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/vector_clocks.h"
 

@@ -1,7 +1,7 @@
 #include "engine/render/causes/perspective.h"
 #include "engine/render/drawing/utilisation.h"
 #include "engine/render/topology/topology_canvas.h"
-#include "engine/trace/event_text.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <set>

@@ -466,7 +466,17 @@ std::optional<std::string> RunView::whyCannotAct(const std::string& line, EventI
 
 void RunView::act(const std::string& line, EventId at)
 {
-    if (const auto done = tryAct(line, at); !done) {
+    act(std::vector{line}, at);
+}
+
+void RunView::setActConfirmation(std::function<bool(const std::vector<std::string>&)> confirm)
+{
+    m_confirmActs = std::move(confirm);
+}
+
+void RunView::act(const std::vector<std::string>& lines, EventId at)
+{
+    if (const auto done = actTogether(lines, at, false); !done) {
         emit actFailed(
             errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
     }
@@ -499,6 +509,12 @@ Result<void> RunView::actTogether(const std::vector<std::string>& lines, EventId
 
 Result<void> RunView::actOnSession(const std::vector<std::string>& lines, EventId at)
 {
+    // Real nodes go on while the user is asked, so an act at the end stays at the end.
+    const bool isAtEnd = at.value >= m_shown.events;
+    if (const auto confirm = m_confirmActs; confirm && (!confirm(lines) || !m_session)) {
+        return {};
+    }
+    at = isAtEnd ? std::max(at, EventId(m_shown.events)) : at;
     auto acts = lines;
     if (const auto* allowed = stepper().allowed()) {
         for (auto& act : acts) {

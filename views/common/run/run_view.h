@@ -180,6 +180,12 @@ public:
     /// the past of a free simulation, a fault or a repair edits the run; other past acts fork it.
     void act(const std::string& line, EventId at);
 
+    /// Like act(), for several lines that one undo reverts.
+    void act(const std::vector<std::string>& lines, EventId at);
+
+    /// Sets a function that is asked before lines are executed, and cancels them by returning false.
+    void setActConfirmation(std::function<bool(const std::vector<std::string>&)> confirm);
+
     /// Executes a scenario line at the end of the current branch.
     void act(const std::string& line);
 
@@ -307,6 +313,7 @@ private:
     QTimer m_timer;
     bool m_slowPolling = false;
     bool m_hidden = false;
+    std::function<bool(const std::vector<std::string>&)> m_confirmActs;
 
     bool m_awaitsState = false;
     struct StateFetch

@@ -93,12 +93,14 @@ render::LegendTexts Legend::translatedTexts()
 {
     // The texts keep their {} placeholders, which the legend fills with the protocol's terms.
     render::LegendTexts words;
-    words.authority = tr("A thick border: {}").toStdString();
+    words.authority = tr("Filled, or with a thick border: {}").toStdString();
     words.epoch = tr("The node's {}").toStdString();
     words.timer = tr("The time until its timer fires").toStdString();
     words.client = tr("A client, with its last request and response").toStdString();
     words.dataPath = tr("The data path").toStdString();
-    words.message = tr("A message in flight").toStdString();
+    words.message = tr("A message in flight, and a reply").toStdString();
+    words.choice = tr("The number of a choice in manual stepping").toStdString();
+    words.traffic = tr("At real-time speed: more dashes for more messages").toStdString();
     words.refusal = tr("A refusal").toStdString();
     words.heartbeat = tr("A heartbeat").toStdString();
     words.stream = tr("Many requests: new, waiting, waiting long").toStdString();

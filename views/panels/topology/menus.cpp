@@ -10,13 +10,11 @@
 #include "views/common/run/system_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/topology/board_view.h"
-#include "views/panels/topology/node_action_bar.h"
 #include "views/panels/topology/topology.h"
 
 #include <QAccessible>
 #include <QContextMenuEvent>
 #include <QMenu>
-#include <QToolButton>
 
 namespace lightcone::panels::topology {
 
@@ -51,44 +49,30 @@ void Topology::addMenuActions(QMenu& menu, const QString& text, const std::strin
             common::run::guardedByTrace(m_run, [this, line] { act(line); }));
 }
 
-void Topology::makeNodeBar()
-{
-    m_nodeBar = new NodeActionBar(this);
-    connect(m_nodeBar, &NodeActionBar::actChosen, this,
-            [this](const QString& line) { act(line.toStdString()); });
-    connect(m_nodeBar, &NodeActionBar::menuRequested, this, [this](QPoint at) {
-        if (m_run.trace() && m_cursor.node()) {
-            openMenu(nodeMenu(m_cursor.node()), at);
-        }
-    });
-}
-
-void Topology::positionNodeBar()
+QMenu* Topology::selectionMenu()
 {
     const auto node = m_cursor.node();
-    const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;
-    const auto* known = card != nullptr ? m_run.state()->node(node) : nullptr;
-    std::vector<NodeActionBar::Entry> entries;
-    // While a lesson's question hides fields, offer no actions, because they could reveal the
-    // answer.
-    if (known != nullptr && m_hiddenFields.empty()) {
-        for (const auto& group : lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node,
-                                                     options().vocabulary)) {
-            for (const auto& [line, label] : group.acts) {
-                if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
-                    && !m_run.whyCannotAct(line, m_cursor.event())) {
-                    entries.push_back({q(label), q(line)});
-                }
-            }
-        }
+    const bool isShown = node && m_run.trace() && m_layout->find(node) != nullptr;
+    auto* menu = isShown ? nodeMenu(node) : new QMenu(this);
+    if (!isShown) {
+        menu->addAction(tr("Select a node to see its actions"))->setEnabled(false);
     }
-    // Also hide the bar while the user steps through a request. That selects nodes, and the bar
-    // would cover their messages.
-    if (card == nullptr || entries.empty() || (m_run.selection().request() && !hasFocus())) {
-        m_nodeBar->hide();
-        return;
-    }
-    m_nodeBar->showBeside(node, *m_drawing, *m_layout, entries);
+    menu->addSeparator();
+    m_toolbar->addHiddenButtonsTo(*menu);
+    addPictureCommands(*menu);
+    return menu;
+}
+
+void Topology::addPictureCommands(QMenu& menu)
+{
+    auto* reset = menu.addAction(tr("Reset the nodes' positions"));
+    reset->setEnabled(!m_positions.empty());
+    connect(reset, &QAction::triggered, this, &Topology::resetPlacement);
+    auto* whole = menu.addAction(tr("Show the whole picture"));
+    whole->setEnabled(m_zoom.factor > 1);
+    connect(whole, &QAction::triggered, this, [this] { setZoom({}); });
+    menu.addSeparator();
+    connect(menu.addAction(tr("Legend")), &QAction::triggered, this, [this] { showLegend(true); });
 }
 
 QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)
@@ -263,7 +247,10 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     if (m_drawing->items.empty() && onBoard.kind != HitTarget::Kind::Node) {
         return;
     }
-    const auto subject = onBoard.kind == HitTarget::Kind::Node ? onBoard : subjectAt(event->pos());
+    auto subject = onBoard.kind == HitTarget::Kind::Node ? onBoard : subjectAt(event->pos());
+    if (subject.kind == HitTarget::Kind::Restart || subject.kind == HitTarget::Kind::Choice) {
+        subject.kind = HitTarget::Kind::Node;
+    }
     // A message always has a menu, because the menu can also go to the send event.
     const bool hasMenu = offersFaults() || subject.kind == HitTarget::Kind::Flight
         || (subject.kind == HitTarget::Kind::Node && m_run.perspective().isAvailable());
@@ -283,18 +270,13 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     if (offersFaults()) {
-        connect(menu->addAction(tr("Partition the network")), &QAction::triggered,
-                m_partitionButton, [this] { m_partitionButton->setChecked(true); });
+        if (!m_toolbar->isHidden()) {
+            connect(menu->addAction(tr("Partition the network")), &QAction::triggered, this,
+                    [this] { m_toolbar->setTool(FaultTool::Partition); });
+        }
         addMenuActions(*menu, tr("Heal all links"), "heal");
     }
-    auto* reset = menu->addAction(tr("Reset the nodes' positions"));
-    reset->setEnabled(!m_positions.empty());
-    connect(reset, &QAction::triggered, this, &Topology::resetPlacement);
-    auto* whole = menu->addAction(tr("Show the whole picture"));
-    whole->setEnabled(m_zoom.factor > 1);
-    connect(whole, &QAction::triggered, this, [this] { setZoom({}); });
-    menu->addSeparator();
-    connect(menu->addAction(tr("Legend")), &QAction::triggered, this, [this] { showLegend(true); });
+    addPictureCommands(*menu);
     openMenu(menu, event->globalPos());
 }
 
@@ -420,6 +402,15 @@ QString Topology::tooltipOf(const HitTarget& target) const
     case HitTarget::Kind::None:
         return offersFaults() ? tr("Drag a line between the nodes to partition the network")
                               : QString();
+    case HitTarget::Kind::Restart: {
+        const auto* node = m_run.state()->node(target.node);
+        return node != nullptr ? plainTooltip(q(startLineOf(*node))) : QString();
+    }
+    case HitTarget::Kind::Choice: {
+        const auto& entries = m_run.stepper().entries();
+        return target.count < entries.size() ? plainTooltip(q(entries[target.count].label))
+                                             : QString();
+    }
     case HitTarget::Kind::Bundle:
         return tr("%Ln clients", nullptr, static_cast<int>(target.count));
     default:

@@ -3,6 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/stage.h"
+#include "engine/session/stepping/choice_marks.h"
 #include "views/common/run/causes/perspective_model.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
@@ -10,15 +11,9 @@
 #include "views/common/run/silent_nodes.h"
 #include "views/common/run/staged_run.h"
 #include "views/common/run/stepping/manual_stepper.h"
-#include "views/common/theme/damage.h"
 #include "views/panels/topology/board_view.h"
-#include "views/panels/topology/drawn_flights.h"
 #include "views/panels/topology/legend.h"
-#include "views/panels/topology/node_action_bar.h"
 
-#include <QContextMenuEvent>
-#include <QPaintEvent>
-#include <QPainter>
 #include <QScreen>
 #include <QToolButton>
 
@@ -31,6 +26,9 @@ namespace lightcone::panels::topology {
 using render::HitTarget;
 
 namespace {
+
+constexpr int toolbarMargin = 12; ///< from the widget's edges
+constexpr int toolbarRowHeight = 36;
 
 /// Returns the position of a button in the first corner where the button covers no card.
 QPoint freeCornerFor(const QWidget& button, QSize room, const render::TopologyLayout& layout)
@@ -45,7 +43,11 @@ QPoint freeCornerFor(const QWidget& button, QSize room, const render::TopologyLa
         const auto isCovered = [&](const auto& card) {
             return card.second.overlaps({area.x(), area.y(), area.width(), area.height()});
         };
+        const auto hidesText = [&](const auto& each) {
+            return isCovered(std::pair(each.first, each.second.rect));
+        };
         if (std::ranges::none_of(layout.nodes, isCovered)
+            && std::ranges::none_of(layout.captions, hidesText)
             && std::ranges::none_of(layout.clients, isCovered)) {
             return corner;
         }
@@ -63,8 +65,6 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     , m_run(run)
     , m_board(new BoardView(theme, cursor, run, this))
     , m_legend(new Legend(theme, this))
-    , m_legendButton(new QToolButton(this))
-    , m_partitionButton(new QToolButton(this))
 {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
@@ -74,31 +74,19 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     setAccessibleDescription(tr("The nodes, their links and the messages in flight. Tab selects "
                                 "the next node, Return opens its menu, Delete crashes it."));
     m_legend->setWindowFlag(Qt::Popup);
-    m_legendButton->setText(QStringLiteral("?"));
-    const auto corner = [](QToolButton* button, const QString& name) {
-        button->setProperty("quiet", true);
-        button->setFixedSize(22, 22);
-        button->move(12, 12);
-        button->setFocusPolicy(Qt::TabFocus);
-        button->setCursor(Qt::ArrowCursor);
-        button->setToolTip(name);
-        button->setAccessibleName(name);
-        button->hide();
-    };
-    corner(m_legendButton, tr("Legend"));
-    corner(m_partitionButton, tr("Partition the network"));
-    m_partitionButton->setCheckable(true);
-    connect(m_partitionButton, &QToolButton::toggled, this, &Topology::showPartitionHint);
-    connect(m_legendButton, &QToolButton::clicked, this, [this] { showLegend(true); });
+    makeToolbar();
+    m_halfFrame.setSingleShot(true);
+    m_halfFrame.setTimerType(Qt::PreciseTimer);
+    connect(&m_halfFrame, &QTimer::timeout, this, [this] { drawForegroundAt(m_shownOptions.now); });
     connect(&theme, &common::theme::Theme::changed, this, &Topology::applyTheme);
     connect(&run, &common::run::RunView::opened, this, [this] {
         m_zoom = {};
-        m_partitionButton->setChecked(false);
+        m_toolbar->setTool(FaultTool::None);
         refresh();
     });
     connect(&run, &common::run::RunView::stateChanged, this, &Topology::refresh);
     const auto redraw = [this] {
-        m_shownState->reset();
+        m_shown->state.reset();
         refresh();
     };
     connect(&run, &common::run::RunView::selectionChanged, this, redraw);
@@ -109,7 +97,9 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     for (const auto signal :
          {&common::run::RunView::changed, &common::run::RunView::episodeLogChanged}) {
         connect(&run, signal, this, [this] {
-            if (common::run::silentNodes(m_run) != m_shownOptions.silentNodes) {
+            if (common::run::silentNodes(m_run) != m_shownOptions.silentNodes
+                || (m_shown->state && m_run.showsRealNodes()
+                    && startableNodes(*m_shown->state) != m_shownOptions.startableNodes)) {
                 refresh();
             }
         });
@@ -125,7 +115,6 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     m_boardSwitch->adjustSize();
     m_boardSwitch->hide();
     connect(m_boardSwitch, &QToolButton::toggled, this, &Topology::refresh);
-    makeNodeBar();
     applyTheme();
 }
 
@@ -133,17 +122,8 @@ void Topology::applyTheme()
 {
     m_painter = std::make_unique<common::theme::Painter>(m_theme);
     m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
-    auto scissors = m_painter->renderImage({18, 18, {}}, devicePixelRatioF());
-    scissors.fill(Qt::transparent);
-    QPainter painter(&scissors);
-    m_painter->paint(
-        painter,
-        {18,
-         18,
-         {{render::IconItem{render::IconKind::Cut, {9, 9}, 16, render::ColorRole::Muted}}}});
-    painter.end();
-    m_partitionButton->setIcon(QPixmap::fromImage(scissors));
-    m_shownState->reset();
+    *m_shown = {};
+    m_image = {};
     update();
     refresh();
 }
@@ -153,12 +133,7 @@ render::TopologyOptions Topology::options() const
     render::TopologyOptions options;
     options.width = m_area.width;
     options.height = m_area.height;
-    options.selected = m_cursor.node();
-    const auto* selected = m_run.stepper().state().selectedEntry();
-    const auto message = selected != nullptr ? selected->choice.message : m_cursor.message();
-    options.hovered = m_hovered->kind == HitTarget::Kind::None && message
-        ? HitTarget{HitTarget::Kind::Flight, message}
-        : *m_hovered;
+    addInteractionTo(options);
     options.positions = m_positions;
     options.highlight = *m_highlight;
     options.replay = *m_replay;
@@ -177,10 +152,12 @@ render::TopologyOptions Topology::options() const
         options.hovered = {};
         options.highlight = {};
         options.replay.reset();
+        options.startableNodes.clear();
     } else if (const auto state = m_board->shownState()) {
         options.now = std::max(options.now, state->now);
         if (state->event != m_cursor.event()) {
-            options.now = state->now;
+            // While the run plays, the next state is about to arrive, and time must not go back.
+            options.now = m_speed > 0 && state == m_shown->state ? m_shownOptions.now : state->now;
         }
     }
     if (!m_theme.reducedMotion() && !options.perspective) {
@@ -193,47 +170,57 @@ render::TopologyOptions Topology::options() const
     return options;
 }
 
-bool Topology::isDrawingCurrent(const render::TopologyOptions& requested) const
+/// Adds what depends on the user's mode, tool, pointer and selection.
+void Topology::addInteractionTo(render::TopologyOptions& options) const
 {
-    const auto& shown = m_shownOptions;
-    const auto same = [](const auto& a, const auto& b) {
-        return a.first == b.first && a.second.x == b.second.x && a.second.y == b.second.y;
-    };
-    const auto moves = [](const render::DrawingItem& item) { return item.key != 0; };
-    return *m_shownState == m_board->shownState() && requested.width == shown.width
-        && requested.height == shown.height && requested.selected == shown.selected
-        && requested.hovered == shown.hovered && requested.highlight == shown.highlight
-        && requested.coveredFields == shown.coveredFields
-        && requested.silentNodes == shown.silentNodes && requested.scale == shown.scale
-        && requested.zoom == shown.zoom && requested.replay == shown.replay
-        && requested.lostMessageLifetime == shown.lostMessageLifetime
-        && requested.vocabulary.phrases == shown.vocabulary.phrases
-        && requested.vocabulary.staging == shown.vocabulary.staging
-        && requested.gauges == shown.gauges
-        && std::ranges::equal(requested.positions, shown.positions, same)
-        && (requested.now == shown.now
-            || (requested.now > shown.now && !shown.perspective
-                && std::ranges::none_of(m_drawing->items, moves)));
+    const auto& stepper = m_run.stepper();
+    options.selected = m_firstEnd ? m_firstEnd : m_cursor.node();
+    const auto* selected = stepper.state().selectedEntry();
+    const auto message = selected != nullptr ? selected->choice.message : m_cursor.message();
+    // The stepper knows which choice is hovered, also if the pointer is in another view.
+    const bool isOnChoice = stepper.isActive()
+        && (m_hovered->kind == HitTarget::Kind::Flight || m_hovered->kind == HitTarget::Kind::Choice);
+    options.hovered = (m_hovered->kind == HitTarget::Kind::None || isOnChoice) && message
+        ? HitTarget{HitTarget::Kind::Flight, message}
+        : *m_hovered;
+    if (stepper.isActive() && stepper.hasCurrentList()) {
+        options.choices = session::choiceMarksOf(stepper.state());
+    }
+    options.labelsMessages = stepper.isActive() || m_run.staging() || m_isNarrated
+        || (m_run.selection().request() && m_run.selection().isIsolated());
+    if (showsTraffic() && !m_theme.reducedMotion()) {
+        // The span takes half a second on the screen.
+        options.trafficSpan = Duration(static_cast<std::int64_t>(0.5e9 * m_speed));
+    }
+    if (const auto state = m_board->shownState()) {
+        options.startableNodes = startableNodes(*state);
+    }
+    options.toolbarHeight = m_toolbar->isHidden() ? 0 : toolbarMargin + toolbarRowHeight;
+    options.hint = toolHint().toStdString();
+}
+
+void Topology::hideNodes()
+{
+    *m_drawing = {};
+    *m_layout = {};
+    *m_shown = {};
+    update();
 }
 
 void Topology::refresh()
 {
-    const auto hideNodes = [this] {
-        *m_drawing = {};
-        *m_layout = {};
-        m_shownState->reset();
-        m_legendButton->hide();
-        m_nodeBar->hide();
-        m_partitionButton->hide();
-        update();
-    };
     const auto state = m_board->shownState();
     if (!m_run.isOpen() || !m_run.trace() || !state || width() < 60 || height() < 60) {
         m_board->hide();
+        // The toolbar stays while a state is loaded, so that its buttons do not flicker.
+        m_toolbar->setVisible(m_run.trace() && !m_toolbar->isHidden());
         return hideNodes();
     }
     const auto& about = m_run.trace()->about();
-    auto places = render::layOutPictures(about, width(), height(), m_run.staging().get());
+    auto places = m_nodesShare > 0 || !(m_run.staging() || m_isNarrated)
+        ? render::layOutPictures(about, width(), height(), m_run.staging().get(),
+                                 m_nodesShare > 0 ? m_nodesShare : render::nodesShareForActing(width()))
+        : render::layOutPictures(about, width(), height(), m_run.staging().get());
     const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(height())};
     const auto parts = shownParts();
     m_boardSwitch->setVisible(parts != m_parts && places.board.width > 0);
@@ -245,6 +232,14 @@ void Topology::refresh()
     }
     m_boardSwitch->raise();
     m_area = places.nodes;
+    const bool showsNodes =
+        m_area.width > 0 && !(parts == VisibleParts::Board && places.board.width > 0);
+    m_toolbar->setGeometry(toolbarMargin, toolbarMargin,
+                           static_cast<int>(m_area.width) - 2 * toolbarMargin, toolbarRowHeight);
+    m_toolbar->setVisible(showsNodes && showsToolbar());
+    if (m_toolbar->isHidden()) {
+        m_toolbar->setTool(FaultTool::None);
+    }
     const auto requested = options();
     const auto& place = places.board;
     m_board->setGeometry(QRectF(place.x, place.y, place.width, place.height).toRect());
@@ -253,54 +248,10 @@ void Topology::refresh()
     if (m_area.width <= 0) {
         return hideNodes();
     }
-    if (isDrawingCurrent(requested)) {
-        return;
+    showPicture(requested);
+    if (!m_boardSwitch->isHidden()) {
+        m_boardSwitch->move(freeCornerFor(*m_boardSwitch, size(), *m_layout));
     }
-    *m_shownState = state;
-    m_shownOptions = requested;
-    *m_layout = render::layOutNodes(about, *state, requested);
-    m_boardSwitch->move(freeCornerFor(*m_boardSwitch, size(), *m_layout));
-    const auto drawn =
-        m_board->showsPreview() ? state : withDrawnFlights(state, m_run, requested.now);
-    const auto before = std::exchange(
-        *m_drawing,
-        render::drawTopology(about, *drawn, m_board->shownTrace().get(), requested, *m_measure));
-    if (requested.perspective) {
-        drawStateAges(*m_drawing, *requested.perspective, *m_layout, requested, *m_measure);
-    }
-    m_legendButton->show();
-    positionNodeBar();
-    positionPartitionButton();
-    // The placeholder and the partition hint are not part of the drawing, so they need a full
-    // repaint.
-    const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
-    update((isPlain ? common::theme::damageBetween(before, *m_drawing) : rect())
-           - m_board->geometry());
-}
-
-void Topology::paintEvent(QPaintEvent* event)
-{
-    QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
-    if (m_drawing->items.empty()) {
-        painter.setPen(m_theme.colorOf(render::ColorRole::Faint));
-        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::FontSize::body));
-        painter.drawText(rect(), Qt::AlignCenter,
-                         !m_run.isOpen()               ? tr("Open a run from the library")
-                             : m_run.eventCount() == 0 ? tr("Nothing has happened yet")
-                                                       : tr("Loading…"));
-        return;
-    }
-    m_painter->paint(painter, *m_drawing, event->region());
-    if (m_drag == DragMode::Line) {
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(
-            QPen(m_theme.colorOf(render::ColorRole::Bad), 4, Qt::DashLine, Qt::RoundCap));
-        painter.drawLine(m_pressed, m_lineEnd);
-    } else if (m_partitionButton->isChecked()) {
-        paintPartitionHint(painter);
-    }
-    common::theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 void Topology::resizeEvent(QResizeEvent*)
@@ -326,14 +277,42 @@ HitTarget Topology::subjectAt(QPointF at) const
     if (m_board->showsPreview()) {
         return {};
     }
-    const auto subject = m_drawing->hitTest({at.x(), at.y()}, slack);
-    if (subject.kind != HitTarget::Kind::Flight || m_offersMessages) {
-        return subject;
+    if (tool() == FaultTool::None && !showsTraffic()) {
+        return m_drawing->hitTest({at.x(), at.y()}, slack);
     }
-    auto withoutMessages = *m_drawing;
-    std::erase_if(withoutMessages.items,
-                  [](const auto& item) { return item.hitTarget.kind == HitTarget::Kind::Flight; });
-    return withoutMessages.hitTest({at.x(), at.y()}, slack);
+    // A tool reaches the link below a message, and so does a click while messages rush by. A tool
+    // also accepts a less exact click.
+    return m_shown->picture ? m_shown->picture->background().hitTest(
+                                  {at.x(), at.y()}, tool() == FaultTool::None ? slack : 2 * slack)
+                            : HitTarget{};
+}
+
+bool Topology::isOnDivider(QPointF at) const
+{
+    return !m_board->isHidden() && m_area.width > 0 && m_board->x() >= m_area.width
+        && at.x() >= m_area.width - common::theme::Space::small && at.x() <= m_area.width;
+}
+
+void Topology::setNodesShare(double share)
+{
+    const double kept = share > 0 ? std::clamp(share, 0.3, 0.8) : 0;
+    if (std::exchange(m_nodesShare, kept) != kept) {
+        refresh();
+    }
+}
+
+void Topology::setSpeed(double factor)
+{
+    if (std::exchange(m_speed, factor) != factor) {
+        refresh();
+    }
+}
+
+void Topology::setNarrated(bool isNarrated)
+{
+    if (std::exchange(m_isNarrated, isNarrated) != isNarrated) {
+        refresh();
+    }
 }
 
 bool Topology::isCut(NodeId from, NodeId to) const
@@ -459,8 +438,8 @@ void Topology::showLegend(bool shown)
     }
     m_legend->setProtocol(m_run.trace()->about(), 1, m_run.staging());
     m_legend->resize(m_legend->sizeHint());
-    // The legend stands beside its button, and must not leave the screen.
-    auto at = m_legendButton->mapToGlobal(QPoint(m_legendButton->width(), 0));
+    // The legend must not leave the screen.
+    auto at = mapToGlobal(QPoint(toolbarMargin, toolbarMargin + toolbarRowHeight));
     if (const auto* where = screen()) {
         const auto free = where->availableGeometry();
         at.setX(std::max(free.left(), std::min(at.x(), free.right() - m_legend->width())));

@@ -7,7 +7,10 @@
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/theme.h"
+#include "views/panels/topology/cluster_toolbar.h"
 
+#include <QImage>
+#include <QTimer>
 #include <QWidget>
 
 #include <map>
@@ -22,7 +25,6 @@ namespace lightcone::panels::topology {
 
 class BoardView;
 class Legend;
-class NodeActionBar;
 
 /// Shows the cluster at the cursor's instant: node cards, links and messages, and the board beside
 /// them. The user's actions become scenario lines.
@@ -36,6 +38,9 @@ public:
 
     [[nodiscard]] const render::Drawing& drawing() const { return *m_drawing; }
     [[nodiscard]] const render::TopologyLayout& layout() const { return *m_layout; }
+
+    /// Returns the picture for an export: with labels, and without the space of the toolbar.
+    [[nodiscard]] render::Drawing figure() const;
 
     [[nodiscard]] const BoardView& board() const { return *m_board; }
 
@@ -69,6 +74,9 @@ public:
     /// lesson's stage selects the pictures.
     void setPresented(bool presented);
 
+    /// Shows the toolbar, and buttons on nodes that are down, whenever the run accepts faults.
+    void enableToolbar();
+    [[nodiscard]] ClusterToolbar& toolbar() const { return *m_toolbar; }
     /// Puts a widget at the right end of the toolbar, and takes ownership.
     void addToToolbar(QWidget* widget);
 
@@ -77,8 +85,12 @@ public:
     [[nodiscard]] double nodesShare() const { return m_nodesShare; }
     void setNodesShare(double share);
 
-    /// While messages are not offered, the pointer reaches the link below a message.
-    void setOffersMessages(bool offers) { m_offersMessages = offers; }
+    /// Sets the speed at which the run plays: 1 for real time, and 0 while it is paused. Near real
+    /// time, the links show their traffic instead of single messages.
+    void setSpeed(double factor);
+
+    /// While a lesson's texts are read, messages have labels, also without a lesson's staging.
+    void setNarrated(bool isNarrated);
 
     /// Shows or hides the legend, which explains all symbols.
     void showLegend(bool shown);
@@ -86,6 +98,8 @@ public:
 
     /// These functions create the context menus, which the caller owns.
     QMenu* nodeMenu(NodeId node);
+    /// The toolbar's menu has the selected node's actions, and the commands for the picture.
+    QMenu* selectionMenu();
     QMenu* linkMenu(NodeId from, NodeId to);
     QMenu* messageMenu(const render::HitTarget& flight);
 
@@ -123,20 +137,43 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    enum class DragMode { None, OnCard, Card, OnBackground, Line, Picture };
+    enum class DragMode { None, OnCard, Card, OnBackground, Line, Picture, Divider };
+
+    /// The picture, and all that it refers to.
+    struct ShownPicture
+    {
+        session::StatePtr state{};
+        session::StatePtr drawnState{}; ///< `state` with the messages as they are drawn
+        trace::TracePtr run{};
+        trace::TracePtr trace{}; ///< differs from `run` in a preview
+        std::shared_ptr<render::TopologyPicture> picture{}; ///< nullptr while no nodes are shown
+    };
 
     void refresh();
-    /// Whether drawing with these options would reproduce the shown picture.
-    [[nodiscard]] bool isDrawingCurrent(const render::TopologyOptions& requested) const;
-    void showPartitionHint(bool shown);
-    void paintPartitionHint(QPainter& painter) const;
+    void hideNodes();
+    /// Whether the shown picture serves these options, apart from their instant.
+    [[nodiscard]] bool isPictureCurrent(const render::TopologyOptions& requested) const;
+    void showPicture(const render::TopologyOptions& requested);
+    void rebuildPicture(const render::TopologyOptions& requested);
+    void drawForegroundAt(Instant now);
+    [[nodiscard]] bool showsTraffic() const { return m_speed >= 0.5; }
     void announceSelection();
     void applyTheme();
     [[nodiscard]] VisibleParts shownParts() const;
     [[nodiscard]] bool offersFaults() const;
-    void makeNodeBar();
-    void positionNodeBar();
-    void positionPartitionButton();
+    void makeToolbar();
+    [[nodiscard]] bool showsToolbar() const;
+    [[nodiscard]] FaultTool tool() const { return m_toolbar->tool(); }
+    [[nodiscard]] QString toolHint() const;
+    void applyTool(const render::HitTarget& subject, QPointF at);
+    void handleClick(QPoint globalPosition);
+    void hover(const render::HitTarget& subject);
+    [[nodiscard]] std::optional<std::size_t> choiceOf(const render::HitTarget& subject) const;
+    [[nodiscard]] std::vector<NodeId> startableNodes(const trace::ClusterState& state) const;
+    [[nodiscard]] std::string startLineOf(const trace::NodeState& node) const;
+    [[nodiscard]] bool isOnDivider(QPointF at) const;
+    /// Executes the line, or else shows at that point why it is refused, and returns false.
+    bool actOrExplain(const std::string& line, QPointF at);
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
     [[nodiscard]] QPointF unzoomedPoint(QPointF seen) const;
@@ -145,6 +182,7 @@ private:
     void addMenuActions(QMenu& menu, faults::actions::MenuSection group,
                         const faults::actions::MenuTarget& target);
     void addMenuActions(QMenu& menu, const QString& text, const std::string& line);
+    void addPictureCommands(QMenu& menu);
     QMenu* regionMenu(const trace::Region& region, QWidget* parent);
     void openRegionMenu(const render::HitTarget& region, QPoint at);
     [[nodiscard]] QString regionTooltip(const trace::Region& region) const;
@@ -154,6 +192,7 @@ private:
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
     [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;
     [[nodiscard]] render::TopologyOptions options() const;
+    void addInteractionTo(render::TopologyOptions& options) const;
 
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_cursor;
@@ -171,22 +210,30 @@ private:
     VisibleParts m_parts = VisibleParts::Both;
     QToolButton* m_boardSwitch = nullptr;
     bool m_isPresented = false;
-    bool m_offersMessages = true;
+    bool m_isNarrated = false;
+    double m_speed = 0;
     render::Zoom m_zoom;
     render::Rect m_area; ///< the area of the nodes; the board has the rest
     BoardView* m_board;
     Legend* m_legend;
-    NodeActionBar* m_nodeBar = nullptr;
-    QToolButton* m_legendButton;
-    QToolButton* m_partitionButton; ///< while checked, the picture shows how to make a partition
-    /// The state that m_drawing shows; nullptr if the drawing must be rebuilt.
-    common::run::TraceScoped<session::StatePtr> m_shownState{m_run};
+    ClusterToolbar* m_toolbar = nullptr;
+    bool m_hasToolbar = false;
+    NodeId m_firstEnd{}; ///< the node that was clicked first with the tool Cut
+    common::run::TraceScoped<ShownPicture> m_shown{m_run};
+    render::Drawing m_foreground;
+    Instant m_drawnAt{}; ///< the instant of m_foreground
+    QTimer m_halfFrame;
+    QImage m_image; ///< the picture's background
+    render::Drawing m_inImage;
+    bool m_isImageStale = true;
     render::TopologyOptions m_shownOptions;
     NodeId m_announced{};
     common::run::TraceScoped<render::HitTarget> m_hovered{m_run};
     DragMode m_drag = DragMode::None;
     NodeId m_dragged{};
     QPointF m_pressed;
+    common::run::TraceScoped<render::HitTarget> m_pressedSubject{m_run};
+    bool m_pressedBackground = false; ///< true if the last press hit nothing, and used no tool
     QPointF m_grip; ///< from the card's centre to where the drag began
     QPointF m_lineEnd;
     Qt::KeyboardModifiers m_modifiers;

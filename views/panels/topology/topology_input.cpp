@@ -1,7 +1,6 @@
 // Mouse, gesture and keyboard handling of the topology view.
 
 #include "views/common/run/causes/perspective_model.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/topology/board_view.h"
@@ -13,7 +12,6 @@
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
 #include <QPinchGesture>
-#include <QToolButton>
 #include <QToolTip>
 #include <QWheelEvent>
 
@@ -22,7 +20,6 @@
 
 namespace lightcone::panels::topology {
 
-using common::run::EventFormatter;
 using render::HitTarget;
 
 namespace {
@@ -49,8 +46,13 @@ void Topology::mousePressEvent(QMouseEvent* event)
     }
     m_pressed = event->position();
     m_modifiers = event->modifiers();
-    const auto subject = subjectAt(m_pressed);
-    if (subject.kind == HitTarget::Kind::Node && !m_partitionButton->isChecked()) {
+    const auto subject = *m_pressedSubject = subjectAt(m_pressed);
+    m_pressedBackground = subject.kind == HitTarget::Kind::None && tool() == FaultTool::None;
+    if (isOnDivider(m_pressed)) {
+        m_drag = DragMode::Divider;
+    } else if (const auto choice = choiceOf(subject)) {
+        m_run.stepper().click(*choice, common::run::ManualStepper::clickOf(*event));
+    } else if (subject.kind == HitTarget::Kind::Node && tool() == FaultTool::None) {
         m_drag = DragMode::OnCard;
         m_dragged = subject.node;
         if (const auto* rect = m_layout->find(subject.node)) {
@@ -69,11 +71,15 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
         setZoom(m_zoom.moved({by.x(), by.y()}, m_area.width, m_area.height));
         return;
     }
+    if (m_drag == DragMode::Divider) {
+        return setNodesShare(std::max(1.0, at.x() + common::theme::Space::tight) / width());
+    }
     const bool far = (at - m_pressed).manhattanLength() > 6;
     if (m_drag == DragMode::OnCard && far) {
         m_drag = DragMode::Card;
         setCursor(Qt::ClosedHandCursor);
-    } else if (m_drag == DragMode::OnBackground && far && offersFaults()) {
+    } else if (m_drag == DragMode::OnBackground && far && offersFaults()
+               && (tool() == FaultTool::None || tool() == FaultTool::Partition)) {
         m_drag = DragMode::Line;
         setCursor(Qt::CrossCursor);
     }
@@ -90,13 +96,48 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
         return;
     }
     const auto subject = subjectAt(at);
-    const bool draws = subject.kind == HitTarget::Kind::None || m_partitionButton->isChecked();
+    const bool draws = subject.kind == HitTarget::Kind::None || tool() == FaultTool::Partition;
     const bool isIdle =
         m_drawing->items.empty() || (!offersFaults() && subject.kind != HitTarget::Kind::Node);
-    setCursor(isIdle ? Qt::ArrowCursor : draws ? Qt::CrossCursor : Qt::PointingHandCursor);
-    if (!(subject == *m_hovered)) {
-        *m_hovered = subject;
+    setCursor(isOnDivider(at) ? Qt::SplitHCursor
+                  : isIdle    ? Qt::ArrowCursor
+                  : draws     ? Qt::CrossCursor
+                              : Qt::PointingHandCursor);
+    hover(subject);
+}
+
+void Topology::hover(const HitTarget& subject)
+{
+    auto shown = subject;
+    // A node's target names its last step, which must not count as a move of the pointer.
+    shown.event = subject.kind == HitTarget::Kind::Node ? EventId{} : subject.event;
+    if (!(shown == *m_hovered)) {
+        *m_hovered = shown;
+        m_run.stepper().hover(choiceOf(subject));
         refresh();
+    }
+}
+
+/// Handles a click on the element that was pressed, which may have moved on since.
+void Topology::handleClick(QPoint globalPosition)
+{
+    const auto subject = *m_pressedSubject;
+    const auto* node = m_run.state() ? m_run.state()->node(subject.node) : nullptr;
+    if (subject.kind == HitTarget::Kind::Restart && node != nullptr) {
+        m_toolbar->setTool(FaultTool::None);
+        actOrExplain(startLineOf(*node), m_pressed);
+    } else if (tool() != FaultTool::None) {
+        applyTool(subject, m_pressed);
+    } else if (subject.kind == HitTarget::Kind::Region) {
+        openRegionMenu(subject, globalPosition);
+    } else if (subject.kind == HitTarget::Kind::Wall) {
+        act("heal");
+    } else if (subject.kind == HitTarget::Kind::Link) {
+        toggleLink(subject.node, subject.peer, m_modifiers & Qt::ShiftModifier);
+    } else if (subject.kind == HitTarget::Kind::Flight || subject.kind == HitTarget::Kind::Message) {
+        m_cursor.setMessage(subject.event);
+    } else if (subject.kind == HitTarget::Kind::None) {
+        m_cursor.setNode({});
     }
 }
 
@@ -122,25 +163,12 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
     case DragMode::Line:
         partitionAlong(m_pressed, event->position());
         break;
-    case DragMode::OnBackground: {
-        const auto subject = subjectAt(m_pressed);
-        if (m_partitionButton->isChecked()) {
-            m_partitionButton->setChecked(false);
-        } else if (subject.kind == HitTarget::Kind::Region) {
-            openRegionMenu(subject, event->globalPosition().toPoint());
-        } else if (subject.kind == HitTarget::Kind::Wall) {
-            act("heal");
-        } else if (subject.kind == HitTarget::Kind::Link) {
-            toggleLink(subject.node, subject.peer, m_modifiers & Qt::ShiftModifier);
-        } else if (subject.kind == HitTarget::Kind::Flight
-                   || subject.kind == HitTarget::Kind::Message) {
-            m_cursor.setMessage(subject.event);
-            m_run.stepper().select(m_run.stepper().state().entryOfMessage(subject.event));
-        } else if (subject.kind == HitTarget::Kind::None) {
-            m_cursor.setNode({});
-        }
+    case DragMode::OnBackground:
+        handleClick(event->globalPosition().toPoint());
         break;
-    }
+    case DragMode::Divider:
+        emit nodesShareChanged();
+        break;
     case DragMode::Picture:
     case DragMode::None:
         break;
@@ -150,10 +178,16 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
 
 void Topology::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    const auto kind = subjectAt(event->position()).kind;
-    if (event->button() == Qt::LeftButton && kind == HitTarget::Kind::Flight) {
-        m_run.stepper().chooseSelected();
-    } else if (event->button() == Qt::LeftButton && kind == HitTarget::Kind::None) {
+    if (event->button() != Qt::LeftButton) {
+        return;
+    }
+    // The first click may have removed a message or a wall, so what lies below must not react.
+    if (const auto choice = choiceOf(subjectAt(event->position()))) {
+        m_run.stepper().click(*choice, common::run::ManualStepper::clickOf(*event));
+    } else if (isOnDivider(event->position())) {
+        setNodesShare(0);
+        emit nodesShareChanged();
+    } else if (m_pressedBackground) {
         if (m_zoom.factor > 1) {
             setZoom({});
         } else {
@@ -209,8 +243,7 @@ bool Topology::event(QEvent* event)
         return true;
     }
     if (event->type() == QEvent::Leave && m_hovered->kind != HitTarget::Kind::None) {
-        *m_hovered = {};
-        refresh();
+        hover({});
     }
     return QWidget::event(event);
 }
@@ -263,6 +296,9 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Enter:
     case Qt::Key_Menu:
         // During manual stepping, Enter takes a choice.
+        if (known && tool() != FaultTool::None && event->key() != Qt::Key_Menu) {
+            return applyTool({HitTarget::Kind::Node, {}, node}, toQt(m_layout->find(node)->centre()));
+        }
         if (known && (offersFaults() || m_run.perspective().isAvailable())
             && (event->key() == Qt::Key_Menu || !m_run.stepper().isActive())) {
             const auto* rect = m_layout->find(node);
@@ -275,14 +311,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Delete:
     case Qt::Key_Backspace:
         if (known && !isClient(node)) {
-            const auto line = "crash " + name(node);
-            if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
-                QToolTip::showText(mapToGlobal(rect().center()),
-                                   EventFormatter::protocolText(m_run.trace()->about(), *reason),
-                                   this);
-            } else {
-                act(line);
-            }
+            actOrExplain("crash " + name(node), toQt(m_layout->find(node)->centre()));
             return;
         }
         break;
@@ -290,9 +319,9 @@ void Topology::keyPressEvent(QKeyEvent* event)
         showLegend(true);
         return;
     case Qt::Key_Escape:
-        if (m_drag != DragMode::None || m_partitionButton->isChecked()) {
+        if (m_drag != DragMode::None || tool() != FaultTool::None) {
             m_drag = DragMode::None;
-            m_partitionButton->setChecked(false);
+            m_toolbar->setTool(FaultTool::None);
             update();
             return;
         }

@@ -3,6 +3,7 @@
 #include "engine/lessons/repair.h"
 #include "engine/render/topology/offers.h"
 #include "engine/scenario/parser/scenario.h"
+#include "engine/session/restart_refusal.h"
 #include "engine/session/stepping/choice_names.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
@@ -16,7 +17,9 @@
 #include "views/dialogs/general/message_rule_dialog.h"
 
 #include <QCursor>
+#include <QMessageBox>
 #include <QPointer>
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -40,6 +43,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, ActionRegistry& action
     actions.add(
         "pauseNode", tr("Pause node"), {Qt::CTRL | Qt::SHIFT | Qt::Key_D},
         [this] { applyToSelectedNode(m_pauses); }, QStringLiteral("pause"));
+    actions.add("cutLink", tr("Cut a link"), {}, [this] { emit cutToolRequested(); });
     actions.add(
         "partition", tr("Partition"), {Qt::CTRL | Qt::Key_P}, [this] { askPartition(); },
         QStringLiteral("partition"));
@@ -75,6 +79,40 @@ FaultCommands::FaultCommands(const WindowContext& shared, ActionRegistry& action
                     m_shared.run.session().redo();
                     m_shared.run.pollSoon();
                 });
+    shared.run.setActConfirmation([self = QPointer(this)](const std::vector<std::string>& lines) {
+        return !self || self->confirmCrashes(lines);
+    });
+}
+
+/// Asks the user before a crash that the window cannot repair. Returns false if the user cancels.
+bool FaultCommands::confirmCrashes(const std::vector<std::string>& lines)
+{
+    const auto& run = m_shared.run;
+    if (!run.abilities().endProcesses || !run.trace() || run.trace()->about().members.empty()) {
+        return true;
+    }
+    const auto crash = std::ranges::find_if(lines, [](const std::string& text) {
+        const auto line = scenario::parser::parseLine(text);
+        const auto* act = line ? std::get_if<faults::actions::Act>(&line->statement) : nullptr;
+        return act != nullptr && verbOf(*act) == Verb::Crash;
+    });
+    // The window owns the processes of all members, or of none.
+    const auto refused = run.session().whyNot(
+        faults::actions::lineOf(Verb::Restart, run.trace()->about().members.front().name));
+    if (crash == lines.end() || !refused || !refused->ends_with(session::foreignProcessReason)
+        || run.session().whyNot(*crash)) {
+        return true;
+    }
+    QMessageBox box(QMessageBox::Warning, tr("Crash a real node"), {}, QMessageBox::Cancel,
+                    &m_window);
+    box.setTextFormat(Qt::PlainText);
+    box.setText(tr("“%1” kills a real process, and this window cannot restart that process. The "
+                   "node stays down until you, or a service manager, start it on its own machine.")
+                    .arg(q(*crash)));
+    const auto* proceed = box.addButton(tr("Crash"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(QMessageBox::Cancel);
+    box.exec();
+    return box.clickedButton() == proceed;
 }
 
 /// Returns true if the branch's newest `load` line is still in effect.
@@ -224,7 +262,7 @@ void FaultCommands::refresh()
 {
     const bool acts = m_shared.run.acceptsActs();
     const auto why = whyCannotInject();
-    for (const auto* id : {"partition", "isolate", "slowLink", "rules", "heal", "repair"}) {
+    for (const auto* id : {"cutLink", "partition", "isolate", "slowLink", "rules", "heal", "repair"}) {
         m_actions.setEnabled(QString::fromLatin1(id), acts, why);
     }
     const auto name = selectedName();

@@ -50,8 +50,11 @@ public:
 signals:
     void statusReported(const QString& sentence);
     void undone(const QString& sentence);
+    /// The user wants to pick a link to cut.
+    void cutToolRequested();
 
 private:
+    bool confirmCrashes(const std::vector<std::string>& lines);
     bool hasTraffic();
     void toggleTraffic();
     void undo();

@@ -23,6 +23,8 @@ ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topolog
     , m_view(topology)
     , m_lesson(new LessonStage(m_shared, topology, panels.notice(), m_stage))
 {
+    topology.enableToolbar();
+    connect(m_lesson, &LessonStage::narratingChanged, &topology, &panels::topology::Topology::setNarrated);
     setTab({.id = PanelId::Cluster,
             .area = PanelArea::Upper,
             .title = tr("Topology"),
@@ -70,14 +72,15 @@ void ClusterPanel::connectBoard(WindowCommands& commands)
 void ClusterPanel::connectFaults(FaultCommands& faults)
 {
     using panels::topology::Topology;
-    // In real time, messages pass too quickly to be clicked, and would keep a busy link from being
-    // cut.
-    using common::run::PlaybackController;
-    connect(&m_shared.playback, &PlaybackController::changed, this, [this] {
+    connect(&m_shared.playback, &common::run::PlaybackController::changed, this, [this] {
         const auto& playback = m_shared.playback;
-        const bool isSlowMotion =
-            playback.pace() < PlaybackController::realPace && !playback.followsRealNodes();
-        m_view.setOffersMessages(!playback.isPlaying() || isSlowMotion);
+        const auto factor = playback.followsRealNodes() ? 1 : playback.paceAt(playback.pace()).factor;
+        m_view.setSpeed(playback.isPlaying() ? factor : 0);
+    });
+    m_view.toolbar().setRepairAction(m_actions["repair"]);
+    connect(&faults, &FaultCommands::cutToolRequested, this, [this] {
+        m_stage.reveal(PanelId::Cluster);
+        m_view.toolbar().setTool(panels::topology::FaultTool::Cut);
     });
     connect(&m_view, &Topology::clockDialogRequested, this, [this, &faults](NodeId node) {
         m_shared.cursor.setNode(node);
@@ -134,7 +137,7 @@ void ClusterPanel::showToolsOfLesson()
 std::vector<dialogs::exports::ExportableView> ClusterPanel::exportViews() const
 {
     std::vector<dialogs::exports::ExportableView> views;
-    views.push_back({tr("Topology"), [this] { return m_view.drawing(); }});
+    views.push_back({tr("Topology"), [this] { return m_view.figure(); }});
     return views;
 }
 

@@ -1,3 +1,4 @@
+#include "engine/session/restart_refusal.h"
 #include "engine/describe/described.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/real/cluster/source/node_connection.h"
@@ -64,12 +65,12 @@ std::optional<std::string> CommandContext::whyNot(const NodeCommand& command) co
 {
     if (command.kind == NodeCommand::Kind::Restart) {
         const auto name = plan.about.nameOf(command.targets.front());
-        if (world.life(command.targets.front()) == trace::Life::Up) {
-            return name + " is up";
+        if (!supervised) {
+            return name + std::string(session::foreignProcessReason);
         }
-        return supervised
-            ? std::nullopt
-            : std::optional(name + " was not started by Lightcone: start it on its own machine");
+        return world.life(command.targets.front()) == trace::Life::Up
+            ? std::optional(name + " is up")
+            : std::nullopt;
     }
     if (command.kind == NodeCommand::Kind::Crash && supervised) {
         const auto life = world.life(command.targets.front());

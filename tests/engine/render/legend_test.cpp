@@ -28,7 +28,7 @@ TEST(Legend, ExplainsWhatThisProtocolShowsInItsOwnTerms)
     const LegendTexts words;
     const auto texts = textsOf(legendEntries(about, words, FixedMeasure()));
     const auto has = [&](const std::string& text) { return std::ranges::count(texts, text) == 1; };
-    EXPECT_TRUE(has("A thick border: candidate, leader"));
+    EXPECT_TRUE(has("Filled, or with a thick border: candidate, leader"));
     EXPECT_TRUE(has("The node's term"));
     EXPECT_TRUE(has(words.partition));
     EXPECT_TRUE(has(words.timer));

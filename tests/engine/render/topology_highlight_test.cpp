@@ -120,8 +120,10 @@ TEST(TopologyHighlight, AHighlightedMessageIsBrightAndHighlightsItsLink)
             text != nullptr && item.hitTarget.kind == HitTarget::Kind::Flight) {
             const bool highlighted = item.hitTarget.event == EventId(3);
             bright += highlighted && text->color == ColorRole::Panel ? 1 : 0;
-            quiet += !highlighted && text->color == ColorRole::Strong ? 1 : 0;
         }
+        const auto* dot = std::get_if<EllipseItem>(&item.shape);
+        quiet +=
+            dot != nullptr && item.hitTarget.event != EventId(3) && dot->fill.opacity < 1 ? 1 : 0;
         const auto* line = std::get_if<LineItem>(&item.shape);
         link = link
             || (line != nullptr && item.hitTarget.kind == HitTarget::Kind::Link
@@ -129,7 +131,7 @@ TEST(TopologyHighlight, AHighlightedMessageIsBrightAndHighlightsItsLink)
                 && line->stroke.color == ColorRole::Cursor);
     }
     EXPECT_EQ(bright, 1U);
-    EXPECT_EQ(quiet, 2U) << "the others are outlines";
+    EXPECT_EQ(quiet, 2U) << "the other dots are pale";
     EXPECT_TRUE(link);
 }
 
@@ -189,7 +191,9 @@ TEST(Topology, NoArrowheadOfAMessageStandsOnACard)
             EXPECT_TRUE(std::ranges::none_of(drawing.items, [&](const DrawingItem& other) {
                 const auto* card = std::get_if<RectItem>(&other.shape);
                 return card != nullptr && other.hitTarget.kind == HitTarget::Kind::Node
-                    && card->rect.grown(-2).contains(head->to);
+                    && std::hypot(head->to.x - card->rect.centre().x,
+                                  head->to.y - card->rect.centre().y)
+                    < std::min(card->rect.width, card->rect.height) / 2;
             })) << width;
         }
     }
@@ -211,7 +215,8 @@ TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotRevealIt)
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
         if (rect != nullptr && rect->stroked && item.hitTarget.kind == HitTarget::Kind::Node) {
-            EXPECT_NE(rect->stroke.color, ColorRole::Strong);
+            EXPECT_LT(rect->stroke.width, 2);
+            EXPECT_TRUE(rect->fill.color != ColorRole::Strong || rect->fill.opacity < 1);
         }
     }
     // The "?" has the same size on all cards.

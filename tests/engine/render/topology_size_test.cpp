@@ -47,7 +47,7 @@ TEST(TopologySize, CardsAndTypeGrowWithTheRoom)
     const double large = sizeOf(filling(2400, 1000), "n1");
     EXPECT_GE(small, 13);
     EXPECT_GE(large, 1.8 * small);
-    EXPECT_LE(sizeOf(filling(9000, 9000), "n1"), 13 * 2.51) << "but not without limit";
+    EXPECT_LE(sizeOf(filling(9000, 9000), "n1"), 15 * 2.51) << "but not without limit";
 }
 
 TEST(TopologySize, CardsStayInThePictureAndApartAtEverySize)
@@ -74,7 +74,7 @@ TEST(TopologySize, AGivenScaleIsKept)
 {
     auto options = filling(1400, 900);
     options.scale = 1.5;
-    EXPECT_DOUBLE_EQ(sizeOf(options, "n1"), 13 * 1.5);
+    EXPECT_DOUBLE_EQ(sizeOf(options, "n1"), 15 * 1.5);
     EXPECT_DOUBLE_EQ(layOutNodes(sample::about(5), sample::cluster(), options).scale, 1.5);
 }
 
@@ -132,7 +132,7 @@ TEST(TopologyZoom, EnlargesThePictureAroundItsCentre)
 }
 
 /// A leader's messages to all others are on their way for a second: sixty frames.
-TEST(TopologySize, NamesOfMessagesMoveSmoothly)
+TEST(TopologySize, TheLabelOfABroadcastMovesSmoothly)
 {
     auto state = sample::cluster();
     state.links.clear();
@@ -162,7 +162,7 @@ TEST(TopologySize, NamesOfMessagesMoveSmoothly)
                     places[item.hitTarget.event] = text->at;
                 }
             }
-            EXPECT_EQ(places.size(), 4U) << frame;
+            EXPECT_EQ(places.size(), 1U) << frame;
             for (const auto& [message, at] : before) {
                 const auto now = places.find(message);
                 if (now != places.end()) {

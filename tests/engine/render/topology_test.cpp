@@ -150,7 +150,7 @@ std::set<NodeId> nodesWithATimer(const Drawing& drawing)
 {
     std::set<NodeId> nodes;
     for (const auto& item : drawing.items) {
-        if (std::holds_alternative<ArcItem>(item.shape)) {
+        if (item.key != 0 && item.hitTarget.kind == HitTarget::Kind::Node) {
             nodes.insert(item.hitTarget.node);
         }
     }
@@ -251,7 +251,7 @@ Ways waysIn(const Drawing& drawing, const TopologyLayout& layout)
             EXPECT_FALSE(card.contains(middle)) << a.value << " to " << b.value;
         }
         if (line != nullptr && line->arrow) {
-            const bool forth = layout.find(b)->grown(1).contains(line->to);
+            const bool forth = layout.find(b)->grown(6).contains(line->to);
             ways.emplace(forth ? a.value : b.value, forth ? b.value : a.value);
         }
     }
@@ -361,7 +361,7 @@ TEST(Topology, CardWithoutFactsShowsItsDataInWholeWords)
               1);
 }
 
-TEST(Topology, TextsStayWithinTheirCards)
+TEST(Topology, TextsStayWithinTheirCardsOrCaptions)
 {
     const FixedMeasure measure;
     for (const std::uint32_t count : {5U, 15U, 40U}) {
@@ -375,7 +375,11 @@ TEST(Topology, TextsStayWithinTheirCards)
             if (text == nullptr || item.hitTarget.kind != HitTarget::Kind::Node) {
                 continue;
             }
-            const auto& card = *layout.find(item.hitTarget.node);
+            auto card = *layout.find(item.hitTarget.node);
+            if (const auto caption = layout.captions.find(item.hitTarget.node);
+                caption != layout.captions.end() && !card.contains(text->at)) {
+                card = caption->second.rect;
+            }
             const auto [left, top, width, height] = textBounds(measure, *text);
             EXPECT_LE(top + height, card.y + card.height) << text->text;
             EXPECT_GE(left, card.x) << text->text;
@@ -392,13 +396,13 @@ TEST(Topology, MessagePositionFollowsTime)
     state.flights = {state.flights[1]};
     const auto& flight = state.flights[0];
     auto options = sized(1000, 420);
-    const auto pillAt = [&](Instant now) {
+    const auto dotAt = [&](Instant now) {
         options.now = now;
         for (const auto& item :
              drawTopology(about, state, nullptr, options, FixedMeasure()).items) {
-            const auto* rect = std::get_if<RectItem>(&item.shape);
-            if (item.hitTarget.kind == HitTarget::Kind::Flight && rect != nullptr) {
-                return rect->rect.centre();
+            const auto* dot = std::get_if<EllipseItem>(&item.shape);
+            if (item.hitTarget.kind == HitTarget::Kind::Flight && dot != nullptr) {
+                return dot->centre;
             }
         }
         return Point{};
@@ -406,20 +410,24 @@ TEST(Topology, MessagePositionFollowsTime)
     const auto layout = layOutNodes(about, state, options);
     const auto from = layout.nodes.at(flight.from).centre();
     const auto to = layout.nodes.at(flight.to).centre();
-    const auto start = pillAt(flight.sent);
-    const auto middle = pillAt(flight.sent + (flight.due - flight.sent) / 2);
-    const auto end = pillAt(flight.due);
+    const auto start = dotAt(flight.sent);
+    const auto middle = dotAt(flight.sent + (flight.due - flight.sent) / 2);
+    const auto end = dotAt(flight.due);
     const auto away = [](Point a, Point b) { return std::hypot(a.x - b.x, a.y - b.y); };
     EXPECT_LT(away(start, from), away(middle, from));
     EXPECT_LT(away(middle, from), away(end, from));
     EXPECT_LT(away(end, to), away(middle, to));
-    EXPECT_NEAR(away(pillAt(flight.due + 5ms), end), 0, 0.01) << "it waits at the door";
+    EXPECT_NEAR(away(dotAt(flight.due + 5ms), end), 0, 0.01) << "it waits at the door";
 }
 
-TEST(Topology, PillsDoNotHideEachOther)
+TEST(Topology, LabelsDoNotHideEachOther)
 {
-    const auto drawing = drawTopology(sample::about(5), sample::cluster(), nullptr,
-                                      sized(1000, 420), FixedMeasure());
+    auto state = sample::cluster();
+    for (auto& flight : state.flights) {
+        flight.payload = node::makePayload(sample::Message(sample::Ask{flight.to.value}));
+    }
+    const auto drawing =
+        drawTopology(sample::about(5), state, nullptr, sized(1000, 420), FixedMeasure());
     std::vector<Rect> pills;
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
@@ -482,9 +490,9 @@ TEST(Topology, AMessageIsADotWhereItsLinkIsBusy)
             taken.push_back(rect->rect);
         }
     }
-    EXPECT_EQ(taken.size() - layout.nodes.size(), 2U) << "on the other links they have names";
+    EXPECT_EQ(taken.size() - layout.nodes.size(), 1U) << "the rest of the broadcast has a label";
     EXPECT_GT(dots, 0U);
-    EXPECT_LE(dots, 13U);
+    EXPECT_LE(dots, 15U);
 }
 
 TEST(Topology, OnlyTheNewestLostMessageHasALabel)
@@ -590,18 +598,18 @@ TEST(Topology, MessagesHaveTheShortWordsAndTheInkOfTheirLabels)
     state.flights[2].payload = node::makePayload(sample::Message(sample::Copied{3}));
     auto options = sized(460, 340);
     const auto drawing = drawTopology(about, state, nullptr, options, FixedMeasure());
-    std::vector<ColorRole> pills;
+    std::vector<ColorRole> labels;
     std::vector<ColorRole> dots;
     for (const auto& item : drawing.items) {
-        const auto* pill = std::get_if<RectItem>(&item.shape);
+        const auto* label = std::get_if<TextItem>(&item.shape);
         const auto* dot = std::get_if<EllipseItem>(&item.shape);
-        if (item.hitTarget.kind == HitTarget::Kind::Flight && (pill != nullptr || dot != nullptr)) {
-            (pill != nullptr ? pills : dots)
-                .push_back((pill != nullptr ? pill->fill : dot->fill).color);
+        if (item.hitTarget.kind == HitTarget::Kind::Flight
+            && (label != nullptr || dot != nullptr)) {
+            label != nullptr ? labels.push_back(label->color) : dots.push_back(dot->fill.color);
         }
     }
-    EXPECT_EQ(pills, (std::vector{ColorRole::Good, ColorRole::Bad}));
-    EXPECT_EQ(dots, std::vector{ColorRole::Faint});
+    EXPECT_EQ(labels, (std::vector{ColorRole::Good, ColorRole::Bad}));
+    EXPECT_EQ(dots, (std::vector{ColorRole::Good, ColorRole::Faint, ColorRole::Bad}));
     EXPECT_TRUE(hasText(drawing, "accept green"));
     EXPECT_TRUE(hasText(drawing, "refused"));
     EXPECT_FALSE(hasText(drawing, "heartbeat"));
@@ -619,16 +627,15 @@ TEST(Topology, WhatMovesWithTheInstantKeepsItsKey)
         for (const auto& item :
              drawTopology(sample::about(5), sample::cluster(), nullptr, options, FixedMeasure())
                  .items) {
-            const auto* arc = std::get_if<ArcItem>(&item.shape);
             const bool moves = item.hitTarget.kind == HitTarget::Kind::Flight
-                || (arc != nullptr && arc->stroke.color == ColorRole::Cursor);
+                || std::holds_alternative<ArcItem>(item.shape);
             EXPECT_EQ(item.key != 0, moves);
             EXPECT_TRUE(!moves || keys.emplace(item.key, item.hitTarget).second) << "a key twice";
         }
         return keys;
     };
-    EXPECT_EQ(keysAt(435ms).size(), 4U + 3 * 4)
-        << "timers; tail, arrowhead, pill and text of each message";
+    EXPECT_EQ(keysAt(435ms).size(), 4U + 3 * 3 + 2)
+        << "timers; tail, arrowhead and dot of each message; the broadcast's label";
     EXPECT_EQ(keysAt(435ms), keysAt(438ms));
 }
 

@@ -1,3 +1,4 @@
+#include "engine/render/drawing/staging.h"
 #include "engine/render/topology/topology.h"
 #include "tests/engine/render/cluster.h"
 #include "tests/support/layout_defects.h"
@@ -129,10 +130,11 @@ TEST_F(PartitionWall, AClientSaysWhichSideItReaches)
     EXPECT_EQ(scissors(), 0);
 }
 
-TEST_F(PartitionWall, AClientStandsOnTheSideThatItReaches)
+TEST_F(PartitionWall, InALessonAClientStandsOnTheSideThatItReaches)
 {
     for (const auto& [width, height] : {std::pair(460.0, 340.0), {930.0, 340.0}, {600.0, 460.0}}) {
         options = {width, height};
+        options.vocabulary.staging = std::make_shared<Staging>();
         for (int bits = 1; bits < 31; ++bits) {
             SCOPED_TRACE(testing::PrintToString(std::pair(width, bits)));
             std::vector<int> sides;

@@ -57,6 +57,10 @@ TEST_P(Repainting, LeavesNoStalePixels)
         const QRect place(nodes.mapTo(&window(), QPoint()), nodes.size());
         const auto screen = window().screen()->grabWindow(window().winId()).toImage().copy(place);
         ASSERT_EQ(stalePixels(screen, window().grab(place).toImage()), 0) << event.value;
+        // The background is cached, so compare it with a picture that is painted from scratch.
+        const auto fresh = painter.renderImage(nodes.drawing(), 1);
+        const auto below = fresh.rect().adjusted(2, 50, -2, -2); // without toolbar and focus frame
+        ASSERT_EQ(stalePixels(screen.copy(below), fresh.copy(below)), 0) << event.value;
         const auto& lanes = *canvas.renderedTimeline();
         ASSERT_EQ(stalePixels(lanes.image, painter.renderImage(lanes.drawing, 1)), 0)
             << event.value;

@@ -183,7 +183,8 @@ public:
     /// Like act(), for several lines that one undo reverts.
     void act(const std::vector<std::string>& lines, EventId at);
 
-    /// Sets a function that is asked before lines are executed, and cancels them by returning false.
+    /// Sets a function that is asked before lines are executed, and cancels them by returning
+    /// false.
     void setActConfirmation(std::function<bool(const std::vector<std::string>&)> confirm);
 
     /// Executes a scenario line at the end of the current branch.

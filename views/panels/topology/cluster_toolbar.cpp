@@ -60,10 +60,11 @@ QToolButton* ClusterToolbar::makeButton(const QString& text)
 
 QString ClusterToolbar::tooltipOf(FaultTool tool)
 {
-    return tool == FaultTool::Crash    ? tr("Crashes the node that you click next")
-        : tool == FaultTool::Cut       ? tr("Cuts the link that you click next")
-        : tool == FaultTool::Partition ? tr("Splits the network along a line that you drag")
-                                       : tr("Slows the link that you click next, or all links of a node");
+    return tool == FaultTool::Crash ? tr("Crashes the node that you click next")
+        : tool == FaultTool::Cut    ? tr("Cuts the link that you click next")
+        : tool == FaultTool::Partition
+        ? tr("Splits the network along a line that you drag")
+        : tr("Slows the link that you click next, or all links of a node");
 }
 
 QToolButton& ClusterToolbar::buttonOf(FaultTool tool) const

@@ -103,7 +103,8 @@ std::string Topology::startLineOf(const trace::NodeState& node) const
 bool Topology::actOrExplain(const std::string& line, QPointF at)
 {
     if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
-        const auto text = common::run::EventFormatter::protocolText(m_run.trace()->about(), *reason);
+        const auto text =
+            common::run::EventFormatter::protocolText(m_run.trace()->about(), *reason);
         QToolTip::showText(mapToGlobal(at.toPoint()), plainTooltip(text), this);
         return false;
     }

@@ -179,7 +179,8 @@ void Topology::addInteractionTo(render::TopologyOptions& options) const
     const auto message = selected != nullptr ? selected->choice.message : m_cursor.message();
     // The stepper knows which choice is hovered, also if the pointer is in another view.
     const bool isOnChoice = stepper.isActive()
-        && (m_hovered->kind == HitTarget::Kind::Flight || m_hovered->kind == HitTarget::Kind::Choice);
+        && (m_hovered->kind == HitTarget::Kind::Flight
+            || m_hovered->kind == HitTarget::Kind::Choice);
     options.hovered = (m_hovered->kind == HitTarget::Kind::None || isOnChoice) && message
         ? HitTarget{HitTarget::Kind::Flight, message}
         : *m_hovered;
@@ -219,7 +220,8 @@ void Topology::refresh()
     const auto& about = m_run.trace()->about();
     auto places = m_nodesShare > 0 || !(m_run.staging() || m_isNarrated)
         ? render::layOutPictures(about, width(), height(), m_run.staging().get(),
-                                 m_nodesShare > 0 ? m_nodesShare : render::nodesShareForActing(width()))
+                                 m_nodesShare > 0 ? m_nodesShare
+                                                  : render::nodesShareForActing(width()))
         : render::layOutPictures(about, width(), height(), m_run.staging().get());
     const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(height())};
     const auto parts = shownParts();

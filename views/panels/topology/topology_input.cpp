@@ -134,7 +134,8 @@ void Topology::handleClick(QPoint globalPosition)
         act("heal");
     } else if (subject.kind == HitTarget::Kind::Link) {
         toggleLink(subject.node, subject.peer, m_modifiers & Qt::ShiftModifier);
-    } else if (subject.kind == HitTarget::Kind::Flight || subject.kind == HitTarget::Kind::Message) {
+    } else if (subject.kind == HitTarget::Kind::Flight
+               || subject.kind == HitTarget::Kind::Message) {
         m_cursor.setMessage(subject.event);
     } else if (subject.kind == HitTarget::Kind::None) {
         m_cursor.setNode({});
@@ -297,7 +298,8 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Menu:
         // During manual stepping, Enter takes a choice.
         if (known && tool() != FaultTool::None && event->key() != Qt::Key_Menu) {
-            return applyTool({HitTarget::Kind::Node, {}, node}, toQt(m_layout->find(node)->centre()));
+            return applyTool({HitTarget::Kind::Node, {}, node},
+                             toQt(m_layout->find(node)->centre()));
         }
         if (known && (offersFaults() || m_run.perspective().isAvailable())
             && (event->key() == Qt::Key_Menu || !m_run.stepper().isActive())) {

@@ -262,7 +262,8 @@ void FaultCommands::refresh()
 {
     const bool acts = m_shared.run.acceptsActs();
     const auto why = whyCannotInject();
-    for (const auto* id : {"cutLink", "partition", "isolate", "slowLink", "rules", "heal", "repair"}) {
+    for (const auto* id :
+         {"cutLink", "partition", "isolate", "slowLink", "rules", "heal", "repair"}) {
         m_actions.setEnabled(QString::fromLatin1(id), acts, why);
     }
     const auto name = selectedName();

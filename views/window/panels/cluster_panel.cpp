@@ -24,7 +24,8 @@ ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topolog
     , m_lesson(new LessonStage(m_shared, topology, panels.notice(), m_stage))
 {
     topology.enableToolbar();
-    connect(m_lesson, &LessonStage::narratingChanged, &topology, &panels::topology::Topology::setNarrated);
+    connect(m_lesson, &LessonStage::narratingChanged, &topology,
+            &panels::topology::Topology::setNarrated);
     setTab({.id = PanelId::Cluster,
             .area = PanelArea::Upper,
             .title = tr("Topology"),
@@ -74,7 +75,8 @@ void ClusterPanel::connectFaults(FaultCommands& faults)
     using panels::topology::Topology;
     connect(&m_shared.playback, &common::run::PlaybackController::changed, this, [this] {
         const auto& playback = m_shared.playback;
-        const auto factor = playback.followsRealNodes() ? 1 : playback.paceAt(playback.pace()).factor;
+        const auto factor =
+            playback.followsRealNodes() ? 1 : playback.paceAt(playback.pace()).factor;
         m_view.setSpeed(playback.isPlaying() ? factor : 0);
     });
     m_view.toolbar().setRepairAction(m_actions["repair"]);

@@ -1,9 +1,9 @@
-#include "engine/session/restart_refusal.h"
 #include "engine/describe/described.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/real/cluster/source/node_connection.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/load.h"
+#include "engine/session/restart_refusal.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/parsed_number.h"
 

@@ -30,6 +30,7 @@ protected:
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         view = std::make_unique<Topology>(theme, cursor, run);
+        view->enableToolbar();
         view->resize(900, 420);
         view->show();
         run.open(std::move(made));
@@ -163,14 +164,13 @@ TEST_F(ShownTopology, ALineAcrossLinksPartitions)
     EXPECT_THAT(session->log, Contains(HasSubstr("{n2 n3}")));
 }
 
-TEST_F(ShownTopology, TheScissorsShowHowToPartitionUntilItIsDone)
+TEST_F(ShownTopology, ThePartitionToolSaysWhatToDoUntilItIsDone)
 {
-    const auto buttons = view->findChildren<QToolButton*>();
-    auto* scissors = *std::ranges::find(buttons, "Partition the network", &QWidget::toolTip);
-    ASSERT_TRUE(scissors->isVisible());
-    const auto plain = view->grab().toImage().copy(50, 20, 300, 300);
-    scissors->click();
-    EXPECT_NE(view->grab().toImage().copy(50, 20, 300, 300), plain);
+    auto* button = &view->toolbar().buttonOf(FaultTool::Partition);
+    ASSERT_TRUE(button->isVisible());
+    const auto items = view->drawing().items.size();
+    button->click();
+    EXPECT_GT(view->drawing().items.size(), items) << "the hint";
     // Now a line may even begin on a card.
     const auto from = centreOf(2) - QPoint(20, 0);
     const QPoint to(from.x(), 5);
@@ -178,7 +178,38 @@ TEST_F(ShownTopology, TheScissorsShowHowToPartitionUntilItIsDone)
     QTest::mouseMove(view.get(), to);
     QTest::mouseRelease(view.get(), Qt::LeftButton, {}, to);
     EXPECT_THAT(session->log, Contains(HasSubstr("partition {n1 n3} {n2}")));
-    EXPECT_FALSE(scissors->isChecked());
+    EXPECT_FALSE(button->isChecked());
+    EXPECT_EQ(view->drawing().items.size(), items);
+}
+
+TEST_F(ShownTopology, ANarrowToolbarMovesItsLastToolsIntoTheMenu)
+{
+    auto* trailing = new QWidget;
+    trailing->setFixedWidth(200);
+    view->addToToolbar(trailing);
+    view->resize(380, 300);
+    auto& toolbar = view->toolbar();
+    EXPECT_TRUE(toolbar.buttonOf(FaultTool::Crash).isVisible());
+    ASSERT_FALSE(toolbar.buttonOf(FaultTool::Slow).isVisible());
+    EXPECT_LE(view->findChild<QWidget*>("clusterMenu")->geometry().right(), trailing->x());
+    const std::unique_ptr<QMenu> menu(view->selectionMenu());
+    const auto actions = menu->actions();
+    const auto slow =
+        std::ranges::find(actions, toolbar.buttonOf(FaultTool::Slow).text(), &QAction::text);
+    ASSERT_NE(slow, actions.end());
+    (*slow)->trigger();
+    EXPECT_EQ(toolbar.tool(), FaultTool::Slow);
+}
+
+TEST_F(ShownTopology, ARefusedCrashKeepsTheTool)
+{
+    look(run.eventCount());
+    session->refused["crash n2"] = "n2 is not to be touched";
+    view->toolbar().setTool(FaultTool::Crash);
+    QTest::mouseClick(view.get(), Qt::LeftButton, {}, centreOf(2));
+    EXPECT_THAT(session->log, Not(Contains(HasSubstr("crash"))));
+    QTest::mouseClick(view.get(), Qt::LeftButton, {}, centreOf(1));
+    EXPECT_THAT(session->log, Contains(HasSubstr("act crash n1")));
 }
 
 TEST_F(ShownTopology, AClickOnTheWallHeals)
@@ -336,7 +367,7 @@ TEST_F(ShownTopology, TheWheelZoomsAroundThePointerAndADoubleClickResets)
 
 TEST_F(ShownTopology, ZoomingKeepsDraggedCards)
 {
-    view->setPlacement("1:0.2000,0.2500");
+    view->setPlacement("1:0.3000,0.4000");
     const auto placed = centreOf(1);
     view->setFocus();
     QTest::keyClick(view.get(), Qt::Key_Plus, Qt::ControlModifier);
@@ -349,7 +380,7 @@ TEST_F(ShownTopology, ZoomingKeepsDraggedCards)
     QTest::mouseMove(view.get(), to);
     QTest::mouseRelease(view.get(), Qt::LeftButton, {}, to);
     EXPECT_LT((centreOf(1) - to).manhattanLength(), 4);
-    view->setPlacement("1:0.2000,0.2500");
+    view->setPlacement("1:0.3000,0.4000");
     QTest::keyClick(view.get(), Qt::Key_0, Qt::ControlModifier);
     EXPECT_EQ(view->zoom(), render::Zoom());
     EXPECT_LT((centreOf(1) - placed).manhattanLength(), 3);
@@ -387,10 +418,10 @@ TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
 
 TEST_F(ShownTopology, TheLegendExplainsTheMarks)
 {
-    auto* button = view->findChild<QToolButton*>();
-    ASSERT_NE(button, nullptr);
+    auto* button = view->findChild<QToolButton*>("clusterMenu");
     ASSERT_TRUE(button->isVisible());
-    button->click();
+    const std::unique_ptr<QMenu> menu(view->selectionMenu());
+    menu->actions().back()->trigger();
     EXPECT_TRUE(view->isLegendShown());
     const auto* legend = view->findChild<Legend*>();
     ASSERT_NE(legend, nullptr);

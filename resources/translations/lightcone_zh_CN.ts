@@ -3236,10 +3236,6 @@
         <translation>图例</translation>
     </message>
     <message>
-        <source>A thick border: {}</source>
-        <translation>粗边框：{}</translation>
-    </message>
-    <message>
         <source>The node&apos;s {}</source>
         <translation>节点的{}</translation>
     </message>
@@ -3254,10 +3250,6 @@
     <message>
         <source>The data path</source>
         <translation>数据路径</translation>
-    </message>
-    <message>
-        <source>A message in flight</source>
-        <translation>传输中的消息</translation>
     </message>
     <message>
         <source>A refusal</source>
@@ -3326,6 +3318,22 @@
     <message>
         <source>Hidden until you have answered the question</source>
         <translation>回答问题后才显示</translation>
+    </message>
+    <message>
+        <source>Filled, or with a thick border: {}</source>
+        <translation>实心或粗边框：{}</translation>
+    </message>
+    <message>
+        <source>A message in flight, and a reply</source>
+        <translation>传输中的消息，以及回复</translation>
+    </message>
+    <message>
+        <source>The number of a choice in manual stepping</source>
+        <translation>手动单步时选项的编号</translation>
+    </message>
+    <message>
+        <source>At real-time speed: more dashes for more messages</source>
+        <translation>实时速度下：消息越多，短线越多</translation>
     </message>
 </context>
 <context>
@@ -3497,6 +3505,26 @@
     <message>
         <source>Shows the board instead of the nodes</source>
         <translation>显示数据板，而不是节点</translation>
+    </message>
+    <message>
+        <source>Click the node to crash</source>
+        <translation>单击要崩溃的节点</translation>
+    </message>
+    <message>
+        <source>Click the link's other node</source>
+        <translation>单击链路另一端的节点</translation>
+    </message>
+    <message>
+        <source>Click a link, or two nodes</source>
+        <translation>单击一条链路或两个节点</translation>
+    </message>
+    <message>
+        <source>Click a link or a node</source>
+        <translation>单击一条链路或一个节点</translation>
+    </message>
+    <message>
+        <source>Select a node to see its actions</source>
+        <translation>选择一个节点以查看其操作</translation>
     </message>
 </context>
 <context>
@@ -5173,6 +5201,18 @@
     <message>
         <source>Examples: cut n1 -&gt; n2 · rule hold Vote from n3 · request put x 1</source>
         <translation>例如：cut n1 -&gt; n2 · rule hold Vote from n3 · request put x 1</translation>
+    </message>
+    <message>
+        <source>Cut a link</source>
+        <translation>切断链路</translation>
+    </message>
+    <message>
+        <source>Crash a real node</source>
+        <translation>让真实节点崩溃</translation>
+    </message>
+    <message>
+        <source>“%1” kills a real process, and this window cannot restart that process. The node stays down until you, or a service manager, start it on its own machine.</source>
+        <translation>“%1”会终止一个真实进程，而本窗口无法重启该进程。在你或服务管理器于该节点所在的机器上启动它之前，节点将一直处于停机状态。</translation>
     </message>
 </context>
 <context>
@@ -8242,14 +8282,50 @@ The partition replaces earlier cuts.</source>
     </message>
 </context>
 <context>
-    <name>lightcone::panels::topology::NodeActionBar</name>
+    <name>lightcone::panels::topology::ClusterToolbar</name>
     <message>
-        <source>Actions for the selected node</source>
-        <translation>对所选节点的操作</translation>
+        <source>Tools</source>
+        <translation>工具</translation>
     </message>
     <message>
-        <source>All actions for this node</source>
-        <translation>此节点的全部操作</translation>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>变慢</translation>
+    </message>
+    <message>
+        <source>Repair all</source>
+        <translation>全部修复</translation>
+    </message>
+    <message>
+        <source>Actions for the selected node, and the legend</source>
+        <translation>所选节点的操作，以及图例</translation>
+    </message>
+    <message>
+        <source>Crashes the node that you click next</source>
+        <translation>让接下来单击的节点崩溃</translation>
+    </message>
+    <message>
+        <source>Cuts the link that you click next</source>
+        <translation>切断接下来单击的链路</translation>
+    </message>
+    <message>
+        <source>Splits the network along a line that you drag</source>
+        <translation>沿拖出的线划分网络</translation>
+    </message>
+    <message>
+        <source>Slows the link that you click next, or all links of a node</source>
+        <translation>让接下来单击的链路变慢，或让某个节点的所有链路变慢</translation>
     </message>
 </context>
 <context>

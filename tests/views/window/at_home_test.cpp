@@ -224,12 +224,6 @@ TEST_F(OnADesktop, ARunOnASmallScreenHidesNeitherTheFocusNorANode)
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     auto* nodes = window().findChild<panels::topology::Topology*>();
-    for (const auto* button : nodes->findChildren<QToolButton*>()) {
-        if (button->accessibleName() == "Partition the network") {
-            QTest::mouseClick(nodes, Qt::LeftButton, {}, button->geometry().topRight());
-            EXPECT_FALSE(run().cursor().node());
-        }
-    }
     for (int stop = 0; stop < 60; ++stop) {
         const auto selected = run().cursor().node();
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);

@@ -8,7 +8,6 @@
 #include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
 #include "views/panels/timeline/timeline.h"
-#include "views/panels/topology/node_action_bar.h"
 #include "views/panels/topology/topology.h"
 
 #include <QAbstractItemView>
@@ -50,24 +49,21 @@ protected:
         return testing::AssertionResult(found) << list().currentStatusText().toStdString();
     }
 
-    [[nodiscard]] QToolButton* buttonOfTheNode(const char* text) const
+    /// Triggers the entry of the selected node's menu whose text begins like this.
+    [[nodiscard]] bool chooseForTheNode(const char* text) const
     {
-        // A small picture has a shorter bar.
-        window().stage().maximizePanel(PanelId::Cluster);
-        QCoreApplication::processEvents();
-        QToolButton* found = nullptr;
-        waitUntil([&] {
-            for (auto* each : window()
-                                  .findChild<panels::topology::NodeActionBar*>()
-                                  ->findChildren<QToolButton*>()) {
-                found = each->isVisible() && each->text() == text ? each : found;
+        return waitUntil([&] {
+            const std::unique_ptr<QMenu> menu(
+                window().findChild<panels::topology::Topology*>()->selectionMenu());
+            for (auto* action : menu->findChildren<QAction*>()) {
+                if (action->isEnabled() && action->text().startsWith(text)) {
+                    action->trigger();
+                    return true;
+                }
             }
-            return found != nullptr;
+            return false;
         });
-        return found;
     }
-
-    void showAllPanels() const { window().stage().maximizePanel(std::nullopt); }
 
     const std::string crash =
         "cluster raft\nrequest campaign to n1\nload rate=20/s\nat 2s crash n1\nrun 10s\n";
@@ -242,36 +238,13 @@ TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)
         waitUntil([&] { return window().findChild<pages::compare::ComparePage*>() != nullptr; }));
 }
 
-TEST_F(WhatHappened, TheBarOfANodeIsBesideItAndCoversNoNode)
-{
-    for (const std::string id : {"saga", "two_phase_commit", "partitioning", "load_balancer",
-                                 "replication", "paxos", "raft"}) {
-        perform("cluster " + id + " clients=9\nload rate=2/s\n");
-        const auto& nodes = *window().findChild<panels::topology::Topology*>();
-        for (const auto& member : run().trace()->about().members) {
-            run().cursor().setNode(member.id);
-            ASSERT_NE(buttonOfTheNode("•••"), nullptr);
-            const QRectF pixels = nodes.findChild<panels::topology::NodeActionBar*>()->geometry();
-            const render::Rect bar{pixels.x(), pixels.y(), pixels.width(), pixels.height()};
-            EXPECT_LT(bar.height, 30) << "one row";
-            EXPECT_TRUE(bar.grown(6).overlaps(*nodes.layout().find(member.id)))
-                << id << ' ' << member.name;
-            for (const auto& [other, card] : nodes.layout().nodes) {
-                EXPECT_FALSE(bar.overlaps(card)) << id << ' ' << member.name;
-            }
-        }
-    }
-}
-
 TEST_F(WhatHappened, AnOfferDoesNotWaitForAClientThatHangs)
 {
     perform("cluster saga clients=30 clientPatience=10s\nload loop=open rate=4/s\nat 4s pause "
             "flights\nrun 1m\n");
     const auto& members = run().trace()->about().members;
     run().cursor().setNode(std::ranges::find(members, "cards", &node::Member::name)->id);
-    auto* offer = buttonOfTheNode("Fail the next step");
-    ASSERT_NE(offer, nullptr);
-    offer->click();
+    ASSERT_TRUE(chooseForTheNode("Fail the next step"));
     runFor(std::chrono::milliseconds(100));
     ASSERT_TRUE(waitUntil([&] { return run().isFullyChecked(); }));
     EXPECT_THAT(
@@ -317,16 +290,7 @@ TEST_F(WhatHappened, TheMenuOfANodeSavesAndRestoresItsDisk)
     perform("cluster raft nodes=3\nload rate=20/s\n");
     run().cursor().setNode(NodeId(2));
     const auto choose = [&](const char* entry) {
-        auto* more = buttonOfTheNode("•••");
-        ASSERT_NE(more, nullptr);
-        more->click();
-        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        ASSERT_NE(menu, nullptr);
-        const auto actions = menu->findChildren<QAction*>();
-        const auto action = std::ranges::find(actions, QString::fromLatin1(entry), &QAction::text);
-        ASSERT_NE(action, actions.end());
-        (*action)->trigger();
-        menu->close();
+        ASSERT_TRUE(chooseForTheNode(entry));
         runFor(std::chrono::seconds(1));
         ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     };
@@ -334,7 +298,6 @@ TEST_F(WhatHappened, TheMenuOfANodeSavesAndRestoresItsDisk)
     choose("Restore the saved copy");
     EXPECT_THAT(run().session().toScenarioText().value(),
                 testing::ContainsRegex("disk n2 save.*disk n2 restore"));
-    showAllPanels();
     EXPECT_TRUE(waitUntil([this] {
         return std::ranges::any_of(list().rows(), [](const auto* row) {
             return row->text().contains("You restored an older disk of n2");
@@ -433,20 +396,14 @@ TEST_F(WhatHappened, AFaultOffersItsWhatIf)
     EXPECT_NE(window().findChild<dialogs::exports::ExportDialog*>(), nullptr);
 }
 
-TEST_F(WhatHappened, FollowsTheButtonsOfANodeAndAnUndo)
+TEST_F(WhatHappened, FollowsTheActionsOfANodeAndAnUndo)
 {
     perform("cluster raft\nrequest campaign to n1\nrun 1m\n");
     EXPECT_TRUE(nowHas("n1 leads. No client is sending requests."));
     run().cursor().setNode(NodeId(1));
-    auto* handOver = buttonOfTheNode("Transfer leadership");
-    ASSERT_NE(handOver, nullptr);
-    handOver->click();
+    ASSERT_TRUE(chooseForTheNode("Transfer leadership"));
     runFor(std::chrono::seconds(1));
-    auto* kill = buttonOfTheNode("Crash");
-    ASSERT_NE(kill, nullptr);
-    kill->click();
-    EXPECT_NE(buttonOfTheNode("Restart"), nullptr);
-    showAllPanels();
+    ASSERT_TRUE(chooseForTheNode("Crash"));
     EXPECT_TRUE(nowHas("n2 leads."));
     EXPECT_TRUE(nowHas("n1 is down."));
     window().actions()["undo"]->trigger();

@@ -67,6 +67,29 @@ protected:
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
 };
 
+TEST_F(RealNodes, ACrashThatTheWindowCannotRepairIsConfirmedFirst)
+{
+    connectWindow();
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return run.trace() && !run.session().whyNot("crash n2"); }));
+    int questions = 0;
+    QTimer answer;
+    QObject::connect(&answer, &QTimer::timeout, &answer, [&] {
+        if (auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
+            ++questions;
+            box->button(QMessageBox::Cancel)->click();
+        }
+    });
+    answer.start(1);
+    QSignalSpy accepted(&run, &common::run::RunView::actAccepted);
+    run.act("crash n2");
+    EXPECT_EQ(questions, 1);
+    EXPECT_EQ(accepted.size(), 0);
+    run.act("cut n1 n2");
+    EXPECT_EQ(questions, 1);
+    EXPECT_EQ(accepted.size(), 1);
+}
+
 TEST_F(RealNodes, TheirHealthIsShownAndTheirRunIsWorthSaving)
 {
     connectWindow();

@@ -536,7 +536,7 @@ private:
         }
     }
 
-    /// A node, a button of its bar, or the name of a region. Chance alone seldom hits these.
+    /// A node, a button of the toolbar, or the name of a region. Chance alone seldom hits these.
     void aimAtTheNodes()
     {
         using render::HitTarget;
@@ -551,7 +551,7 @@ private:
                 places << QPointF(box->rect.centre().x, box->rect.centre().y).toPoint();
             }
         }
-        auto buttons = nodes->findChild<QWidget*>("nodeBar")->findChildren<QAbstractButton*>();
+        auto buttons = nodes->toolbar().findChildren<QAbstractButton*>();
         buttons.removeIf([](const QWidget* each) { return !each->isVisible(); });
         if (!buttons.isEmpty() && m_dice.chance(0.5)) {
             anyOf(buttons)->click();

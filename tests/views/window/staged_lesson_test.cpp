@@ -138,25 +138,6 @@ TEST_F(StagedWindow, TheTimelineHasTheButtonClocksOnceTheLessonShowsThem)
     EXPECT_TRUE(filter.isVisible());
 }
 
-TEST_F(StagedWindow, TheBarOfANodeCoversNoMark)
-{
-    ASSERT_NO_FATAL_FAILURE(open("stage nodes\nhide nodes c1\ndraw mark \"taken\" on all"));
-    for (const auto node : {NodeId(1), NodeId(2), NodeId(3)}) {
-        cursor.setNode(node);
-        settle();
-        const auto& bar = *window->findChild<QWidget*>(QStringLiteral("nodeBar"));
-        ASSERT_TRUE(bar.isVisible());
-        for (const auto& item : nodes().drawing().items) {
-            const auto* text = std::get_if<render::TextItem>(&item.shape);
-            if (text != nullptr && item.hitTarget.node == node) {
-                EXPECT_FALSE(bar.geometry().contains(
-                    QPointF(text->at.x, text->at.y - 0.8 * text->size).toPoint()))
-                    << text->text;
-            }
-        }
-    }
-}
-
 TEST_F(StagedWindow, TheStageFadesToTheNextStep)
 {
     ASSERT_NO_FATAL_FAILURE(open("stage nodes", "stage timeline\ndraw value \"in {max(term)}\""));

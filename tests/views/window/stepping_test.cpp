@@ -386,30 +386,5 @@ TEST_F(ManualStepping, TheWindowShowsOnlyWhatSteppingNeeds)
                                      "Play", "Step", "Speed"}));
 }
 
-TEST_F(ManualStepping, ANodesActionsAreBesideItAndPassADragOn)
-{
-    beginStepping("raft nodes=3 preVote=false");
-    auto& nodes = child<panels::topology::Topology>();
-    QTest::mouseClick(&nodes, Qt::LeftButton, {}, cardOf("n1"));
-    settle();
-    auto& bar = child<panels::topology::NodeActionBar>();
-    const auto own = *nodes.layout().find(idOf("n1"));
-    const QRectF card(own.x, own.y, own.width, own.height);
-    EXPECT_FALSE(card.intersects(bar.geometry()));
-    EXPECT_TRUE(card.adjusted(-8, -8, 8, 8).intersects(bar.geometry()));
-
-    // The line passes below n1, and so cuts n1 off.
-    auto* button = bar.findChild<QToolButton*>();
-    const auto start = button->mapTo(&nodes, button->rect().center());
-    const auto through = (cardOf("n1") * 2 + cardOf("n2") + cardOf("n3")) / 4;
-    const auto end = button->mapFrom(&nodes, start + (through - start) * 3);
-    QTest::mousePress(button, Qt::LeftButton);
-    QTest::mouseMove(button, end);
-    QTest::mouseRelease(button, Qt::LeftButton, {}, end);
-    settle();
-    EXPECT_EQ(run().state()->node(idOf("n1"))->life, trace::Life::Up);
-    EXPECT_TRUE(std::ranges::any_of(run().state()->links, &trace::LinkState::cut));
-}
-
 } // namespace
 } // namespace lightcone::window

@@ -6,7 +6,6 @@
 #include "views/panels/stepping/choice_row.h"
 #include "views/panels/stepping/stepping_view.h"
 #include "views/panels/timeline/timeline.h"
-#include "views/panels/topology/node_action_bar.h"
 #include "views/panels/topology/topology.h"
 
 #include <QLabel>
@@ -159,12 +158,20 @@ protected:
         return QPointF(centre.x, centre.y).toPoint();
     }
 
-    /// Clicks a node's card, and a button of its bar.
-    void actOnNode(const char* name, const QString& button)
+    /// Selects a node, and triggers the entry of its menu whose text begins with `verb`.
+    void actOnNode(const char* name, const QString& verb)
     {
-        QTest::mouseClick(&child<panels::topology::Topology>(), Qt::LeftButton, {}, cardOf(name));
+        auto& nodes = child<panels::topology::Topology>();
+        QTest::mouseClick(&nodes, Qt::LeftButton, {}, cardOf(name));
         settle();
-        clickButton(child<panels::topology::NodeActionBar>(), button);
+        const std::unique_ptr<QMenu> menu(nodes.selectionMenu());
+        for (auto* action : menu->actions()) {
+            if (action->isEnabled() && action->text().startsWith(verb)) {
+                action->trigger();
+                return settle();
+            }
+        }
+        FAIL() << "no entry " << verb.toStdString();
     }
 
     /// Moves the mouse along the entry, and clicks. Qt 6.8 closes a menu at a click, without

@@ -13,6 +13,7 @@
 #include "engine/explain/incidents/figure/outline_figures.h"
 #include "engine/language/plural.h"
 #include "engine/render/drawing/svg.h"
+#include "engine/render/sequence_diagram/sequence_diagram.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "engine/scenario/parser/stored_scenario.h"
 #include "engine/session/saving/saved_settings.h"
@@ -385,6 +386,7 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
         writePage(out, sourceOf(recording, excerpt, given), name == "report");
         return {};
     }
+    excerpt.labelOf = [&](EventId id) { return render::sequenceLabelOf(*recording.trace, id); };
     excerpt.onTooLong = [&name](std::size_t written, std::size_t maximum) {
         std::cerr << fmt::format(
             "lightcone-cli export: the result has {} characters, and {} draws at most {} by "

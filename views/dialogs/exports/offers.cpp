@@ -4,6 +4,7 @@
 
 #include "engine/analysis/query/query.h"
 #include "engine/core/output_file.h"
+#include "engine/render/sequence_diagram/sequence_diagram.h"
 #include "engine/trace/file_access.h"
 #include "engine/trace/formats/format.h"
 #include "views/common/run/event_formatter.h"
@@ -84,6 +85,7 @@ Result<ExportOutput> exportEvents(const trace::TracePtr& trace, const trace::Sta
     }
     trace::formats::ExportRange excerpt{trace.get(), states, choice.first,
                                         choice.last, *where, progress};
+    excerpt.labelOf = [&](EventId id) { return render::sequenceLabelOf(*trace, id); };
     if (choice.path.empty()) {
         return beginningOf(format, excerpt);
     }

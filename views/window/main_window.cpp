@@ -6,6 +6,7 @@
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/dialog_screen_fitter.h"
 #include "views/pages/compare/compare_page.h"
+#include "views/pages/compare/puzzle_page.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
@@ -27,7 +28,7 @@
 #include "views/window/parts/space_key_filter.h"
 #include "views/window/parts/window_geometry.h"
 #include "views/window/stage/filter_bar.h"
-#include "views/window/stage/run_controls.h"
+#include "views/window/stage/run_status.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
@@ -67,7 +68,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     addViewAndHelp();
     m_menus = new Menus(m_actions, m_commands->files(), *m_panels, *this);
     connect(m_menus, &Menus::paletteRequested, m_commands, &WindowCommands::showPalette);
-    m_panels->buildColumn();
+    m_panels->buildControls();
     connectRun();
     m_panels->connectTo(*m_commands);
     new SpaceKeyFilter(this);
@@ -116,7 +117,9 @@ void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
     }
     findChild<ScenarioCommands*>()->restoreFrom(*old.findChild<ScenarioCommands*>());
     experiments().restoreFrom(old.experiments());
-    if (old.startPage().isShown()) {
+    if (const auto* compared = qobject_cast<pages::compare::ComparePage*>(old.m_page)) {
+        m_commands->compare().reopen(compared->compared());
+    } else if (old.startPage().isShown()) {
         startPage().show();
     } else {
         m_stage->focusPanel(PanelId::Stepping);
@@ -138,7 +141,7 @@ void MainWindow::connectCommands()
         m_panels->timeline().setFocus();
     });
     connect(files, &FileCommands::openingChanged, this,
-            [this, files] { m_panels->controls().status().setOpening(files->isOpening()); });
+            [this, files] { m_panels->status().setOpening(files->isOpening()); });
     connect(files, &FileCommands::recentChanged, m_panels, &PanelSet::refreshLibrary);
     connect(files, &FileCommands::opened, this, [this] {
         m_panels->timeline().setFocus(); // so that Space starts playing
@@ -297,15 +300,19 @@ void MainWindow::resetLayout()
     m_panels->logPanels().updateVisibility();
 }
 
-void MainWindow::resizeEvent(QResizeEvent* event)
+/// Receives an Esc only if no tool, drag or panel has used it.
+void MainWindow::keyPressEvent(QKeyEvent* event)
 {
-    QMainWindow::resizeEvent(event);
-    m_panels->lesson().updateColumnWidth();
+    if (event->key() == Qt::Key_Escape && m_presents) {
+        setPresenting(false);
+    } else {
+        QMainWindow::keyPressEvent(event);
+    }
 }
 
 void MainWindow::showModules()
 {
-    m_panels->controls().status().showModules();
+    m_panels->status().showModules();
     if (isVisible()) {
         m_panels->refreshLibrary();
     }
@@ -374,7 +381,11 @@ void MainWindow::setPresenting(bool on)
 void MainWindow::showPage(QWidget* page)
 {
     delete m_page;
-    setPresenting(false);
+    const auto* compared = qobject_cast<pages::compare::ComparePage*>(page);
+    // The pages of experiments are forms, which need more room than a presentation has.
+    if (compared == nullptr && qobject_cast<pages::compare::PuzzlePage*>(page) == nullptr) {
+        setPresenting(false);
+    }
     startPage().hide();
     if (!m_shared.playback.followsRealNodes()) {
         m_shared.playback.pause();
@@ -385,7 +396,7 @@ void MainWindow::showPage(QWidget* page)
     m_pages->setCurrentIndex(m_pages->addWidget(page));
     page->setFocus();
     connect(page, &QObject::destroyed, this, &MainWindow::closePage);
-    if (const auto* compared = qobject_cast<pages::compare::ComparePage*>(page)) {
+    if (compared != nullptr) {
         connect(compared, &pages::compare::ComparePage::exportRequested, &m_commands->exports(),
                 &ExportCommands::askExportOfChart);
         connect(
@@ -396,6 +407,7 @@ void MainWindow::showPage(QWidget* page)
             Qt::QueuedConnection);
     }
     m_menus->hideRunCommands();
+    m_actions["present"]->setVisible(compared != nullptr || m_presents);
 }
 
 void MainWindow::closePage()
@@ -405,6 +417,7 @@ void MainWindow::closePage()
     m_pages->setCurrentWidget(m_stage);
     m_menus->showAllCommands();
     m_panels->timeline().setFocus();
+    m_stage->focusPanel(PanelId::Stepping);
     QTimer::singleShot(0, m_commands, &WindowCommands::refresh);
 }
 

@@ -31,7 +31,7 @@ void PanelSet::registerPanels()
 
     auto& happened = add<EpisodesPanel>();
     add<LibraryPanel>();
-    auto* topology = new panels::topology::Topology(theme, cursor, run, window);
+    m_topology = new panels::topology::Topology(theme, cursor, run, window);
     m_timeline = &add<TimelinePanel>().view();
     m_filter = new FilterBar(theme, run, window);
     auto* inspector = new panels::inspector::Inspector(theme, cursor, run, window);
@@ -43,10 +43,10 @@ void PanelSet::registerPanels()
     add<ChartsPanel>(requests);
     add<NodesPanel>();
     m_notice = new NoticeBar(theme, window);
-    auto& cluster = add<ClusterPanel>(*topology);
+    auto& cluster = add<ClusterPanel>(*m_topology);
     m_lesson = &cluster.lesson();
     auto* range = new panels::strip::RangeDetails(theme, run, *inspector, window);
-    add<FaultStripPanel>(*topology);
+    add<FaultStripPanel>(*m_topology);
     add<DetailsPanel>(*inspector, *range, cluster);
     add<SteppingPanel>(cluster);
     add<CausesPanel>(cluster);

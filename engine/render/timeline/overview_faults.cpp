@@ -17,9 +17,6 @@ namespace {
 using faults::actions::Fault;
 using faults::actions::Verb;
 
-constexpr double faultPitch = 22;
-constexpr double faultHeight = 19;
-
 /// One bar of a row: a fault, several faults that cannot be told apart, or a mark such as a
 /// violation.
 struct RowBar
@@ -104,16 +101,17 @@ private:
 class FaultRowPainter
 {
 public:
-    FaultRowPainter(OverviewFrame& frame, double top, bool isEditable)
+    FaultRowPainter(OverviewFrame& frame, double top, bool isEditable, FaultRowSize size = {})
         : m_frame(frame)
         , m_top(top)
         , m_isEditable(isEditable)
+        , m_size(size)
     {
     }
 
     FaultRows draw(std::size_t maxRows, std::span<const ScheduledFault> schedule)
     {
-        m_frame.drawRowTitle(m_top + faultHeight / 2, m_frame.vocabulary.translate("faults"),
+        m_frame.drawRowTitle(m_top + m_size.height / 2, m_frame.vocabulary.translate("faults"),
                              ColorRole::Muted, Typeface::Ui);
         readEpisodes();
         auto bars = simulatedBars();
@@ -127,7 +125,7 @@ public:
         std::ranges::stable_sort(m_listed, {}, [](const FaultBar& bar) {
             return std::tuple(!bar.fault, bar.fault, bar.from);
         });
-        return {m_top + faultPitch * static_cast<double>(rows), std::move(m_listed)};
+        return {m_top + m_size.pitch * static_cast<double>(rows), std::move(m_listed)};
     }
 
 private:
@@ -420,10 +418,10 @@ private:
                                 {m_frame.timeRangeText({first}, {})});
     }
 
-    static Rect rectOf(double from, double to, double y)
+    [[nodiscard]] Rect rectOf(double from, double to, double y) const
     {
         const double width = to - from;
-        return {from, y, width > 6 ? width - 1 : width, faultHeight};
+        return {from, y, width > 6 ? width - 1 : width, m_size.height};
     }
 
     void drawSegment(const Rect& rect, bool isPlanned, double narrowOpacity,
@@ -442,7 +440,7 @@ private:
     void drawBar(const RowBar& bar)
     {
         const auto rect =
-            rectOf(bar.from, bar.to, m_top + faultPitch * static_cast<double>(bar.row));
+            rectOf(bar.from, bar.to, m_top + m_size.pitch * static_cast<double>(bar.row));
         auto count = bar.faultCount();
         for (const auto& other : bar.crowd) {
             count += other.faultCount();
@@ -581,6 +579,7 @@ private:
     OverviewFrame& m_frame;
     double m_top;
     bool m_isEditable;
+    FaultRowSize m_size;
     std::map<const Fault*, std::string> m_episodeLabels;
     /// The episodes that are not in the list of faults, by node and label.
     std::map<std::pair<NodeId, std::string>, TimeSpans> m_otherEpisodes;
@@ -596,9 +595,9 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 }
 
 FaultRows drawEditableFaultRows(OverviewFrame& frame, double top, std::size_t maxRows,
-                                std::span<const ScheduledFault> schedule)
+                                std::span<const ScheduledFault> schedule, FaultRowSize size)
 {
-    return FaultRowPainter(frame, top, true).draw(maxRows, schedule);
+    return FaultRowPainter(frame, top, true, size).draw(maxRows, schedule);
 }
 
 } // namespace lightcone::render

@@ -48,6 +48,13 @@ struct FaultRows
     std::vector<FaultBar> bars{}; ///< the visible faults by id, then the planned faults by time
 };
 
+/// The height of a bar, and the distance from one row to the next.
+struct FaultRowSize
+{
+    double height = 19;
+    double pitch = 22;
+};
+
 /// Draws the faults in at most `maxRows` rows. Returns the y coordinate where the rows end.
 double drawFaultRows(OverviewFrame&, double top, std::size_t maxRows);
 
@@ -55,6 +62,6 @@ double drawFaultRows(OverviewFrame&, double top, std::size_t maxRows);
 /// faults of the scenario, in order of time. Those that are over at the run's end are ignored, and
 /// those that have begun continue their simulated bars.
 FaultRows drawEditableFaultRows(OverviewFrame&, double top, std::size_t maxRows,
-                                std::span<const ScheduledFault> schedule);
+                                std::span<const ScheduledFault> schedule, FaultRowSize = {});
 
 } // namespace lightcone::render

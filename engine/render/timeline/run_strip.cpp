@@ -49,15 +49,14 @@ RunStrip drawRunStrip(const OverviewIndex& index, const TimeScale& scale,
                       const OverviewOptions& options, const TextMeasure& measure,
                       std::span<const ScheduledFault> schedule)
 {
-    constexpr std::size_t maxRows = 4;
-    const auto& about = index.about();
-    OverviewFrame frame{index, about, scale, options, options.vocabulary, measure, options.now};
+    OverviewFrame frame{index,   index.about(), scale, options, options.vocabulary,
+                        measure, options.now};
+    frame.hasRowTitles = false;
     RunStrip strip{scale};
 
-    drawRuler(frame.drawing, scale, about, options.vocabulary, measure);
-    auto rows = drawEditableFaultRows(frame, RunStrip::faultsTop, maxRows, schedule);
-    strip.faults = {scale.width, std::max(rows.bottom - 2, RunStrip::minFaultsHeight),
-                    std::exchange(frame.drawing.items, {})};
+    auto rows = drawEditableFaultRows(frame, RunStrip::faultsTop, RunStrip::faultRows, schedule,
+                                      RunStrip::rowSize);
+    strip.faults = {scale.width, RunStrip::height, std::exchange(frame.drawing.items, {})};
     strip.members = index.members();
     strip.faultList = index.faults();
     for (auto& drawn : rows.bars) {
@@ -72,13 +71,29 @@ RunStrip drawRunStrip(const OverviewIndex& index, const TimeScale& scale,
         }
     }
 
-    frame.labels = {};
     strip.impactSpans = drawResponseStrip(frame,
                                           {scale.gutter, RunStrip::responsesTop, scale.plotWidth(),
-                                           RunStrip::responsesHeight - RunStrip::responsesTop - 4});
-    strip.responses = {scale.width, RunStrip::responsesHeight, std::move(frame.drawing.items)};
+                                           RunStrip::trackY - RunStrip::responsesTop});
+    strip.responses = {scale.width, RunStrip::height, std::move(frame.drawing.items)};
     strip.tips = std::move(frame.tips);
     return strip;
+}
+
+Drawing drawRunStripFigure(const OverviewIndex& index, const TimeScale& scale,
+                           const OverviewOptions& options, const TextMeasure& measure)
+{
+    constexpr double belowRuler = 20;
+    constexpr std::size_t maxRows = 4;
+    constexpr double belowTwoRows = 62;
+    constexpr double labelsHeight = 17;
+    constexpr double responsesHeight = 22;
+    const auto& about = index.about();
+    OverviewFrame frame{index, about, scale, options, options.vocabulary, measure, options.now};
+    drawRuler(frame.drawing, scale, about, options.vocabulary, measure);
+    const double bottom = drawEditableFaultRows(frame, belowRuler, maxRows, {}).bottom;
+    const double top = std::max(bottom - 2, belowTwoRows) + labelsHeight;
+    drawResponseStrip(frame, {scale.gutter, top, scale.plotWidth(), responsesHeight});
+    return {scale.width, top + responsesHeight + 4, std::move(frame.drawing.items)};
 }
 
 } // namespace lightcone::render

@@ -15,16 +15,21 @@ struct StripBar : FaultBar
     std::optional<faults::actions::Repetition> repetition{};
 };
 
+/// The strip as the scrubber of the window's bar. Its height is fixed, so that a new fault moves
+/// nothing. Faults that find no free row are drawn as one bar.
 struct RunStrip
 {
-    static constexpr double faultsTop = 20;
-    static constexpr double minFaultsHeight = 62; ///< the ruler and two rows
-    static constexpr double responsesTop = 17; ///< within `responses`, below the labels
-    static constexpr double responsesHeight = 43;
+    static constexpr double faultsTop = 4;
+    static constexpr std::size_t faultRows = 3;
+    static constexpr FaultRowSize rowSize{.height = 13, .pitch = 14};
+    static constexpr double responsesTop = 47;
+    static constexpr double trackY = 61; ///< the line on which the responses stand
+    static constexpr double height = 67;
 
     TimeScale scale{};
     Drawing faults{};
-    Drawing responses{}; ///< is placed below `faults`
+    /// Has the same coordinates as `faults`. Its labels use the space that the faults leave free.
+    Drawing responses{};
     std::vector<StripBar> bars{}; ///< the simulated faults by time, then the planned faults
     std::vector<NodeId> members{};
     /// Where `responses` shows an outage, errors, or slow or stale responses.
@@ -40,5 +45,9 @@ struct RunStrip
 /// `schedule` lists the faults of the scenario's text, in order of time and of lines.
 RunStrip drawRunStrip(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
                       const TextMeasure&, std::span<const ScheduledFault> schedule = {});
+
+/// Draws the strip for a figure: with a ruler, titles, and as many rows as the faults need.
+Drawing drawRunStripFigure(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
+                           const TextMeasure&);
 
 } // namespace lightcone::render

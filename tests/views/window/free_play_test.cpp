@@ -9,7 +9,7 @@
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 #include "views/window/parts/help.h"
-#include "views/window/stage/run_controls.h"
+#include "views/window/parts/request_field.h"
 
 #include <QDirIterator>
 #include <QMetaEnum>
@@ -185,7 +185,7 @@ TEST_F(FreePlay, TheAnswerAppearsBesideTheRequest)
     ASSERT_TRUE(window().startPage().startScenario("cluster raft nodes=3 clients=3\n"));
     runFor(1s);
     run().act("load clients=2 rate=100/s"); // its answers are not meant
-    auto* field = window().findChild<RunControls*>()->findChild<QLineEdit*>();
+    auto* field = window().findChild<RequestField*>()->findChild<QLineEdit*>();
     window().actions()["request"]->trigger();
     for (const auto* request : {"put y 42", "get y"}) {
         field->setText(request);

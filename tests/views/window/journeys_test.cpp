@@ -220,27 +220,6 @@ TEST_F(Journey, AClickCutsABusyLinkAndSelectsAMessageOnlyInAPause)
     EXPECT_EQ(lastEventOf(trace::Kind::Cut), cut);
 }
 
-TEST_F(Journey, APresentedCommitLeavesTheParticipantsInDoubt)
-{
-    startNewRun("two_phase_commit", Start::Manually);
-    press(Qt::Key_F11);
-    take("^transact .write a 1", "Send");
-    for (int presses = 0; presses < 30 && field("p2", "phase") != "inDoubt"; ++presses) {
-        press(Qt::Key_PageDown);
-    }
-    EXPECT_THAT(visibleText(), HasSubstr("p2 votes yes"));
-    press(Qt::Key_PageDown);
-    EXPECT_THAT(visibleText(), HasSubstr("1 of 2 votes, needs p2"));
-    press(Qt::Key_PageDown);
-    press(Qt::Key_PageUp); // The crash comes before the choice that was taken back.
-    actOnNode("tm1", "Crash");
-    EXPECT_TRUE(waitUntil([this] { return q(visibleText()).contains("tm1 crashed"); }));
-    EXPECT_THAT(visibleText(), HasSubstr("p1, p2: in doubt"));
-    EXPECT_TRUE(canvas().isVisible());
-    EXPECT_THAT(allTexts(child<panels::topology::Topology>().drawing()),
-                testing::Contains(HasSubstr("in doubt")).Times(testing::Ge(2)));
-}
-
 TEST_F(Journey, StepsBackLeadToABranchThatCanBeCompared)
 {
     startNewRun("raft", Start::Manually);

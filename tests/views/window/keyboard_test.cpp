@@ -1,5 +1,5 @@
 #include "tests/views/window/opened.h"
-#include "views/window/stage/run_controls.h"
+#include "views/window/parts/request_field.h"
 
 #include <QAction>
 #include <QApplication>
@@ -164,7 +164,7 @@ TEST_F(Opened, SpacePlaysWhereverTheFocusIs)
     EXPECT_TRUE(plays(send, Qt::MouseFocusReason)) << "the user clicked it and goes on";
     EXPECT_FALSE(plays(send, Qt::TabFocusReason));
     EXPECT_EQ(last(), "act request put x 1 @18");
-    auto* request = window.findChild<RunControls*>()->findChild<QLineEdit*>();
+    auto* request = window.findChild<RequestField*>()->findChild<QLineEdit*>();
     EXPECT_FALSE(plays(request, Qt::MouseFocusReason));
     EXPECT_EQ(request->text(), " ");
 }

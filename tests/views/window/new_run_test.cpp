@@ -143,7 +143,7 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
 {
     play("raft", common::run::PlaybackController::defaultPace);
     auto& slider = *window.findChild<QSlider*>("trafficRate");
-    EXPECT_FALSE(slider.parentWidget()->isHidden());
+    EXPECT_TRUE(slider.isEnabled());
     const auto before = slider.value();
     const auto text = [&] { return run.session().toScenarioText().value(); };
     slider.setSliderDown(true);
@@ -158,7 +158,7 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
     run.pollSoon();
     EXPECT_TRUE(testing_support::waitUntil([&] { return slider.value() == before; }));
     run.act("load stop");
-    EXPECT_TRUE(testing_support::waitUntil([&] { return slider.parentWidget()->isHidden(); }));
+    EXPECT_TRUE(testing_support::waitUntil([&] { return !slider.isEnabled(); }));
 }
 
 TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)

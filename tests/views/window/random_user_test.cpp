@@ -21,6 +21,7 @@
 #include "views/panels/timeline/strips.h"
 #include "views/panels/timeline/watch_row.h"
 #include "views/panels/topology/board_view.h"
+#include "views/window/stage/divider.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QAbstractItemView>
@@ -30,7 +31,6 @@
 #include <QListWidget>
 #include <QMessageBox>
 #include <QSlider>
-#include <QSplitter>
 #include <QTabBar>
 #include <QTest>
 #include <QThread>
@@ -319,7 +319,7 @@ private:
     {
         auto* target = anyShown<panels::timeline::Canvas, panels::timeline::Minimap,
                                 panels::timeline::WatchRow, panels::topology::Topology,
-                                panels::charts::PlotView, QHeaderView, QTabBar, QSplitterHandle>();
+                                panels::charts::PlotView, QHeaderView, QTabBar, Divider>();
         if (m_dragged || target == nullptr) {
             return;
         }

@@ -25,7 +25,6 @@
 #include <QMenuBar>
 #include <QTabBar>
 #include <QTest>
-#include <QTextDocumentFragment>
 #include <QToolButton>
 
 #include <gmock/gmock.h>
@@ -65,9 +64,7 @@ protected:
 
     [[nodiscard]] std::string path() const
     {
-        return QTextDocumentFragment::fromHtml(the<QLabel>("selectionPath").text())
-            .toPlainText()
-            .toStdString();
+        return the<QLabel>("selectionPath").accessibleName().toStdString();
     }
 
     [[nodiscard]] panels::episodes::EpisodeRow& lastRow() const
@@ -303,17 +300,15 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
 class CalmWindow : public OneSelection
 {
 protected:
-    /// Menus, tabs, buttons, fields and sliders. Links in texts and scroll bars do not count.
+    /// Tabs, buttons, fields and sliders below the menu bar. Links in texts and scroll bars do not
+    /// count.
     [[nodiscard]] QStringList controlsInView() const
     {
         QStringList names;
-        for (const auto* menu : window().menuBar()->actions()) {
-            names << menu->text();
-        }
         for (const auto& tab : render::boardTabsOf(run().trace()->about(), {})) {
             names << QString::fromStdString(tab.kind);
         }
-        for (const auto* each : window().findChildren<QWidget*>()) {
+        for (const auto* each : window().stage().findChildren<QWidget*>()) {
             if (each->visibleRegion().isEmpty()) {
                 continue;
             }
@@ -336,17 +331,17 @@ protected:
     }
 };
 
-TEST_F(CalmWindow, HasFewerThanFortyControlsAndTheOthersComeOnDemand)
+TEST_F(CalmWindow, HasAtMost25ControlsAndTheOthersComeOnDemand)
 {
-    open("cluster raft\nload loop=open rate=20/s\nat 1s crash leader\nrun 1m\n");
+    open("cluster raft\nload loop=open rate=20/s\nrun 1m\n");
     the<panels::timeline::Timeline>().showOverview();
     settle();
     const auto controls = controlsInView();
     RecordProperty("controls", static_cast<int>(controls.size()));
-    EXPECT_LT(controls.size(), 40) << controls.join(", ").toStdString();
+    EXPECT_LE(controls.size(), 25) << controls.join(", ").toStdString();
     the<panels::timeline::Canvas>().showMessages();
     for (const auto& [action, control] :
-         {std::pair("lamportClocks", "Clocks"), {"flights", "In flight"}, {"request", "Send"}}) {
+         {std::pair("checks", "Checks"), {"flights", "In flight"}, {"request", "Send"}}) {
         EXPECT_FALSE(showsControl(control)) << control;
         window().actions()[action]->trigger();
         // The layouts make room for a new button in later rounds of the event loop.
@@ -361,10 +356,9 @@ TEST_F(CalmWindow, ALessonHasTheToolsThatItUses)
     window().open(write("lesson.scenario",
                         "cluster raft\nsay \"One.\"\nrequest put x 1\ndrop Vote from n2 to n1\n"));
     window().actions()["lesson"]->trigger();
-    EXPECT_TRUE(the<QPushButton>("sendRequest").isVisible());
     EXPECT_TRUE(window().stage().panel(PanelId::InFlight).offered);
     open("cluster raft\nrequest put x 1\nrun 1m\n");
-    EXPECT_FALSE(showsControl("In flight") || the<QPushButton>("sendRequest").isVisible());
+    EXPECT_FALSE(showsControl("In flight"));
 }
 
 TEST_F(CalmWindow, BannersMoveNoPicture)

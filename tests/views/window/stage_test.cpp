@@ -10,8 +10,8 @@
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
+#include "views/window/parts/request_field.h"
 #include "views/window/stage/filter_bar.h"
-#include "views/window/stage/run_controls.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -20,7 +20,6 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QSplitter>
 #include <QTabBar>
 #include <QTest>
 #include <QToolButton>
@@ -119,10 +118,11 @@ protected:
 
     [[nodiscard]] QAbstractButton& button(const QString& text) const
     {
-        const auto all = window().findChild<RunControls*>()->findChildren<QAbstractButton*>();
-        const auto found = std::ranges::find_if(
-            all, [&](const QAbstractButton* each) { return each->text().trimmed() == text; });
-        check(found != all.end(), "a button of the column");
+        const auto all = window().stage().findChildren<QAbstractButton*>();
+        const auto found = std::ranges::find_if(all, [&](const QAbstractButton* each) {
+            return each->text().trimmed() == text || each->objectName() == text;
+        });
+        check(found != all.end(), "a button of the stage");
         return **found;
     }
 
@@ -133,23 +133,27 @@ protected:
     }
 };
 
-TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
+TEST_F(FreeStage, HasAColumnBesideThePicturesAndABarBelowThem)
 {
     EXPECT_EQ(window().size(), QSize(1280, 800));
-    EXPECT_EQ(tabs(), "Timeline, Events, Requests, Charts | What happened, Details, Checks");
+    EXPECT_EQ(tabs(), "Timeline, Events, Requests, Charts | What happened, Details");
     const auto column = placeOf(PanelId::Episodes);
     const auto pictures = placeOf(PanelId::Cluster);
     const auto timeline = placeOf(*window().findChild<panels::timeline::Canvas*>());
-    EXPECT_NEAR(column.width(), 330, 4);
-    EXPECT_GT(column.height(), 480);
+    const auto bar = placeOf(*window().findChild<QWidget*>("bar"));
+    EXPECT_GT(column.height(), 540);
     EXPECT_GT(pictures.left(), column.right());
     EXPECT_GT(timeline.top(), pictures.bottom());
-    EXPECT_GT(timeline.width(), 880);
-    EXPECT_GT(timeline.height(), 195) << "the strip of the whole run takes about 100 pixels";
-    for (const auto* text : {"Traffic", "Repair all", "Play", "Speed"}) {
-        const auto place = placeOf(button(text));
-        EXPECT_TRUE(place.top() > column.bottom() && place.right() < column.right()) << text;
-        EXPECT_GT(place.width(), button(text).fontMetrics().horizontalAdvance(text) + 8) << text;
+    EXPECT_GT(timeline.width(), 940);
+    EXPECT_GT(timeline.height(), 195);
+    EXPECT_EQ(bar.width(), window().width());
+    EXPECT_GT(bar.top(), std::max(timeline.bottom(), column.bottom()));
+    for (const auto* name : {"requestMenu", "trafficSwitch", "Repair all", "Play", "speed"}) {
+        const auto& control = button(name);
+        EXPECT_TRUE((nodes().isAncestorOf(&control) ? pictures : bar).contains(placeOf(control)))
+            << name;
+        EXPECT_GT(control.width(), control.fontMetrics().horizontalAdvance(control.text()) + 8)
+            << name;
     }
 }
 
@@ -158,10 +162,10 @@ TEST_F(FreeStage, KeepsItsControlsInASmallWindow)
     window().actions()["request"]->trigger();
     resizeTo(900, 560);
     EXPECT_EQ(window().size(), QSize(900, 560));
-    for (const auto* text : {"Repair all", "Send", "Play", "Speed"}) {
+    for (const auto* text : {"Repair all", "Send", "Play", "speed"}) {
         EXPECT_TRUE(window().rect().contains(placeOf(button(text)))) << text;
     }
-    EXPECT_GE(window().findChild<RunControls*>()->findChild<QLineEdit*>()->width(), 150);
+    EXPECT_GE(window().findChild<RequestField*>()->findChild<QLineEdit*>()->width(), 150);
 }
 
 TEST_F(FreeStage, ItsButtonsActOnTheRun)
@@ -176,7 +180,7 @@ TEST_F(FreeStage, ItsButtonsActOnTheRun)
     window().actions()["undo"]->trigger();
     EXPECT_TRUE(waitUntil([&] { return run().state() && cuts() > 0; }));
 
-    auto* speeds = static_cast<QToolButton&>(button("Speed")).menu();
+    auto* speeds = static_cast<QToolButton&>(button("speed")).menu();
     emit speeds->aboutToShow();
     speeds->actions().front()->trigger();
     button("Play").click();
@@ -194,7 +198,7 @@ TEST_F(FreeStage, ItsButtonsActOnTheRun)
 
 TEST_F(FreeStage, TheMenuListsSixSpeedsAndTheCurrentOne)
 {
-    auto* menu = static_cast<QToolButton&>(button("Speed")).menu();
+    auto* menu = static_cast<QToolButton&>(button("speed")).menu();
     const auto speeds = [&] {
         emit menu->aboutToShow();
         QStringList texts;
@@ -217,31 +221,34 @@ TEST_F(FreeStage, TheMenuListsSixSpeedsAndTheCurrentOne)
               "lesson speed, ×1/1000 speed");
 }
 
-TEST_F(FreeStage, EveryPictureFillsTheWindowWithOneClick)
+TEST_F(FreeStage, EveryPictureFillsTheWindowAboveTheBar)
 {
     const auto before = placeOf(PanelId::Timeline);
-    const auto expectFills = [&](QAbstractButton* corner, const QWidget& picture) {
-        ASSERT_TRUE(corner->isVisible());
-        corner->click();
+    const auto expectFills = [&](const QWidget& picture) {
         const auto place = placeOf(picture);
-        EXPECT_TRUE(place.width() > 1220 && place.height() > 650)
+        EXPECT_TRUE(place.width() > 1220 && place.height() > 620)
             << place.width() << " " << place.height();
         EXPECT_FALSE(shows(PanelId::Episodes));
+        EXPECT_TRUE(button("Play").isVisible());
     };
-    expectFills(window().findChild<QToolButton*>("fillWithNodes"), nodes());
+    nodes().setFocus();
+    pressKey(Qt::Key_F9);
+    expectFills(nodes());
     EXPECT_FALSE(nodes().board().isVisible());
     pressKey(Qt::Key_Escape);
     EXPECT_TRUE(nodes().board().isVisible());
 
-    auto* ofBoard = window().findChild<QToolButton*>("fillWithBoard");
-    expectFills(ofBoard, nodes().board());
-    ofBoard->click();
+    nodes().findChild<panels::topology::BoardView*>()->setFocus();
+    pressKey(Qt::Key_F9);
+    expectFills(nodes().board());
+    pressKey(Qt::Key_F9);
     EXPECT_EQ(placeOf(PanelId::Timeline), before);
 
     for (const auto id : {PanelId::Charts, PanelId::Timeline}) {
         window().revealPanel(id);
         const auto& content = *window().stage().panel(id).content;
-        expectFills(&qobject_cast<Pane*>(content.parentWidget())->maximizeButton(), content);
+        qobject_cast<Pane*>(content.parentWidget())->maximizeButton().click();
+        expectFills(content);
         pressKey(Qt::Key_F9);
     }
     EXPECT_EQ(placeOf(PanelId::Timeline), before);
@@ -259,7 +266,7 @@ TEST_F(FreeStage, ListsStandBesideTheTimeline)
     pressKey(Qt::SHIFT | Qt::Key_F9);
     EXPECT_GT(placeOf(PanelId::Events).left(), placeOf(PanelId::Timeline).right());
     EXPECT_GT(placeOf(PanelId::Timeline).width(), 500);
-    EXPECT_EQ(tabs(), "Events, Requests, Charts | Timeline | What happened, Details, Checks");
+    EXPECT_EQ(tabs(), "Events, Requests, Charts | Timeline | What happened, Details");
     window().actions()["beside"]->trigger();
     EXPECT_TRUE(shows(PanelId::Timeline) && !shows(PanelId::Events));
 
@@ -286,7 +293,7 @@ TEST_F(FreeStage, ASelectionShowsItsDetailsUntilItIsClearedOrActedOn)
     QTest::keyClick(&canvas, Qt::Key_Down);
     EXPECT_TRUE(shows(PanelId::Details));
 
-    clickTab("Checks");
+    clickTab("What happened");
     clickTab("Details");
     QTest::keyClick(&nodes(), Qt::Key_Escape);
     EXPECT_TRUE(shows(PanelId::Details)) << "the user has chosen that tab";
@@ -300,38 +307,6 @@ TEST_F(FreeStage, AWideWindowShowsTheDetailsBesideTheRest)
     EXPECT_GT(placeOf(PanelId::Timeline).width(), 1000);
     resizeTo(1280, 800);
     EXPECT_TRUE(shows(PanelId::Episodes) && !shows(PanelId::Details));
-}
-
-TEST_F(FreeStage, RemembersItsSplittersUntilTheLayoutIsReset)
-{
-    const auto usual = placeOf(PanelId::Timeline);
-    window().actions()["beside"]->trigger();
-    layOut();
-    for (auto* splitter : window().stage().findChildren<QSplitter*>()) {
-        if (auto* handle = splitter->handle(1); handle != nullptr && handle->isVisible()) {
-            sendMouse(*handle, QEvent::MouseButtonPress, {1, 1});
-            sendMouse(*handle, QEvent::MouseMove, {41, 41});
-            sendMouse(*handle, QEvent::MouseButtonRelease, {1, 1});
-        }
-    }
-    const auto dragged = placeOf(PanelId::Timeline);
-    EXPECT_NEAR(dragged.left(), usual.left() + 40, 2);
-    EXPECT_NEAR(dragged.top(), usual.top() + 40, 2);
-
-    window().rememberLayout();
-    const auto saved = Settings(folder.filePath("settings.ini")).layout();
-    window().actions()["resetLayout"]->trigger();
-    EXPECT_EQ(placeOf(PanelId::Timeline), usual);
-    window().stage().restoreState(saved);
-    const auto restored = placeOf(PanelId::Timeline);
-    EXPECT_EQ(restored.left(), dragged.left());
-    EXPECT_NEAR(restored.top(), dragged.top(), 5);
-    EXPECT_NEAR(restored.width(), dragged.width(), 8);
-
-    for (const auto* damaged : {"", "x y", "-5 99999999 100 0 7"}) {
-        window().stage().restoreState(damaged);
-        EXPECT_EQ(placeOf(PanelId::Timeline), usual) << damaged;
-    }
 }
 
 TEST_F(FreeStage, APanelThatMovesKeepsTheTheme)
@@ -365,7 +340,7 @@ TEST_F(FreeStage, TheLibraryHasATabOnlyWhileItIsUsed)
     const auto usual = tabs();
     window().actions()["library"]->trigger();
     EXPECT_TRUE(shows(PanelId::Library));
-    clickTab("Checks");
+    clickTab("What happened");
     layOut();
     EXPECT_EQ(tabs(), usual);
 }

@@ -5,7 +5,6 @@
 #include "views/common/run/selection.h"
 #include "views/panels/editor/scenario_document.h"
 #include "views/panels/strip/fault_strip.h"
-#include "views/panels/timeline/strips.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 
@@ -99,21 +98,13 @@ TEST_F(Strip, TheNodesAndTheBoardFollowADragAtTheTimeOfTheCursor)
     EXPECT_TRUE(waitUntil([&] { return picturesWithCrash() == 2; }));
 }
 
-TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
+TEST_F(Strip, ADragMovesNoLane)
 {
     open();
     const auto room = canvas().size();
     drag(view(), onBar(1, 1500ms), onBar(1, 3s));
     settle();
     EXPECT_EQ(canvas().height(), room.height());
-    canvas().showMessages();
-    settle();
-    EXPECT_GE(canvas().height(), room.height()) << "messages need more height than the overview";
-    window().stage().maximizePanel(PanelId::Timeline);
-    window().findChild<QToolButton*>("time")->click();
-    EXPECT_TRUE(window().findChild<panels::timeline::Minimap*>()->isVisible());
-    EXPECT_FALSE(window().findChild<panels::timeline::BranchBar*>()->isVisible())
-        << "an edit leaves no branch";
 }
 
 TEST_F(Strip, FaultsThatAreDrawnAsOneMoveAlone)

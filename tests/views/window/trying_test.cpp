@@ -186,7 +186,7 @@ TEST_F(TryingWindow, PicturesHaveTheirRoomOnALaptopAndNeverMove)
     EXPECT_GE(first[0].width(), 940);
     EXPECT_GE(first[0].height(), 340);
     EXPECT_GE(first[1].width(), 915) << "inside its card";
-    EXPECT_GE(first[1].height(), 330);
+    EXPECT_GE(first[1].height(), 300) << "above the bar";
     goOnTo(Phase::Asking);
     EXPECT_EQ(places(), first);
     EXPECT_GT(button("It stays up")->height(), button("It crashes")->height());

@@ -287,8 +287,10 @@ std::function<void()> ComparePage::commandOf(const QKeyEvent& key)
     case Qt::Key_F5:
         return [this] { m_play->click(); };
     case Qt::Key_Left:
+    case Qt::Key_PageUp:
         return [this] { step(-1); };
     case Qt::Key_Right:
+    case Qt::Key_PageDown:
     case Qt::Key_F8:
         return [this] { step(1); };
     case Qt::Key_Home:

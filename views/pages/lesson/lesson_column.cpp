@@ -24,6 +24,9 @@ using render::ColorRole;
 namespace {
 
 constexpr int scrollBarWidth = 12; ///< also used as the right margin
+constexpr int largeColumn = 400; ///< texts are larger if the column is at least this wide
+constexpr QMargins usualMargins(Space::section, Space::wide, Space::section - scrollBarWidth,
+                                Space::wide);
 
 QLabel* label(const char* kind, Qt::TextFormat format, QWidget* parent)
 {
@@ -128,8 +131,7 @@ LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunVi
 void LessonColumn::build()
 {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(Space::section, Space::wide, Space::section - scrollBarWidth,
-                               Space::wide);
+    column->setContentsMargins(usualMargins);
     column->setSpacing(Space::medium);
     auto* page = new QWidget(this);
     auto* texts = new QVBoxLayout(page);
@@ -180,13 +182,14 @@ void LessonColumn::buildButtons(QBoxLayout& column)
     for (auto* each : {m_next, m_explore}) {
         each->setProperty("link", true);
     }
-    auto* small = new QHBoxLayout;
+    m_smallButtons = new QWidget(this);
+    auto* small = new QHBoxLayout(m_smallButtons);
     small->setContentsMargins(0, 0, scrollBarWidth, 0);
     small->addWidget(m_automatic);
     small->addWidget(m_next);
     small->addStretch(1);
     small->addWidget(m_explore);
-    column.addLayout(small);
+    column.addWidget(m_smallButtons);
     auto* large = new QHBoxLayout;
     large->setContentsMargins(0, 0, scrollBarWidth, 0);
     large->setSpacing(Space::small);
@@ -210,6 +213,29 @@ void LessonColumn::setLesson(const LessonCard& lesson)
     m_lesson = lesson;
     m_heading->setLesson(lesson);
     refresh();
+}
+
+void LessonColumn::setCompact(bool compact)
+{
+    if (std::exchange(m_isCompact, compact) == compact) {
+        return;
+    }
+    m_heading->setVisible(!compact);
+    m_smallButtons->setVisible(!compact);
+    layout()->setContentsMargins(compact ? QMargins(Space::wide, Space::small, 0, Space::small)
+                                         : usualMargins);
+    for (auto* rows : {layout(), m_scroll->widget()->layout()}) {
+        rows->setSpacing(compact ? Space::tight : Space::medium);
+    }
+    chooseTypeSize();
+    m_scrolls = true;
+    arrange();
+}
+
+void LessonColumn::chooseTypeSize()
+{
+    const auto* size = m_isCompact ? "compact" : width() >= largeColumn ? "large" : "";
+    setStyleProperty(*this, "type", QString::fromLatin1(size));
 }
 
 void LessonColumn::setPlaying(bool playing)
@@ -431,7 +457,8 @@ void LessonColumn::announceText(const QString& text)
 /// the page does not fit into the remaining space, scrolls the earlier text out of view.
 void LessonColumn::arrange()
 {
-    const int requested = m_offers->isEmpty() ? 0 : m_offers->heightForWidth(m_scroll->width());
+    const int requested =
+        m_offers->isEmpty() || m_isCompact ? 0 : m_offers->heightForWidth(m_scroll->width());
     m_offerScroll->setVisible(requested > 0);
     // Turn the scroll bar off unless it is needed. Otherwise it could narrow the buttons until
     // their texts wrap, which would make the bar necessary.
@@ -529,6 +556,7 @@ void LessonColumn::keyPressEvent(QKeyEvent* event)
 void LessonColumn::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
+    chooseTypeSize();
     arrange();
 }
 

@@ -38,6 +38,10 @@ public:
     /// Returns the layout in which the window can show a notice without moving the pictures.
     [[nodiscard]] QBoxLayout& notices() const { return *m_notices; }
 
+    /// A compact column has only the task, its status and the two large buttons, in smaller type.
+    /// It fits above the diagram of a presentation.
+    void setCompact(bool compact);
+
     /// Sets whether the run is playing while the user explores outside the lesson's script.
     void setPlaying(bool playing);
 
@@ -88,6 +92,7 @@ private:
     void showRequests(const QStringList& labels);
     void announceText(const QString& text);
     void arrange();
+    void chooseTypeSize();
     void handleContinue();
     void goBack();
     [[nodiscard]] bool isStepping() const;
@@ -122,6 +127,7 @@ private:
     QScrollArea* m_offerScroll;
     LessonControls* m_offers;
     QBoxLayout* m_notices = nullptr;
+    QWidget* m_smallButtons = nullptr;
     ContinueButton* m_continue;
     QPushButton* m_back;
     QCheckBox* m_automatic;
@@ -131,6 +137,7 @@ private:
     std::vector<scenario::parser::ExerciseDiagnostic> m_typos;
     QString m_announcedText; ///< the last text that was sent to screen readers
     bool m_playing = false;
+    bool m_isCompact = false;
     bool m_showsSolvedPuzzle = false;
     bool m_scrolls = false; ///< true if the column must scroll to a new text
 };

@@ -13,6 +13,8 @@
 #include <QPainter>
 #include <QToolButton>
 
+#include <cmath>
+
 namespace lightcone::panels::strip {
 
 using render::ColorRole;
@@ -23,7 +25,9 @@ using render::RunStrip;
 namespace {
 
 constexpr double labelSize = 11;
-constexpr double barHeight = 19;
+constexpr double barHeight = RunStrip::rowSize.height;
+constexpr double rowPitch = RunStrip::rowSize.pitch;
+constexpr int addButtonSize = 20;
 
 RectItem outlineOf(const Rect& rect, const render::Stroke& stroke)
 {
@@ -43,7 +47,7 @@ void drawGrips(render::Drawing& drawing, const Rect& bar)
 {
     if (bar.width > 12) {
         for (const double x : {bar.x + 2, bar.x + bar.width - 3.5}) {
-            drawing.add(RectItem{{x, bar.y + 5, 1.5, bar.height - 10}, 0, {ColorRole::Bad, 0.6}});
+            drawing.add(RectItem{{x, bar.y + 3, 1.5, bar.height - 6}, 0, {ColorRole::Bad, 0.6}});
         }
     }
 }
@@ -70,7 +74,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     , m_measure(theme)
     , m_worker([this](const LayoutJob& order) { return runJob(order); })
 {
-    setFixedHeight(static_cast<int>(RunStrip::minFaultsHeight + RunStrip::responsesHeight));
+    setFixedHeight(static_cast<int>(RunStrip::height));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAccessibleName(tr("Faults and responses of the whole run"));
@@ -79,6 +83,8 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     m_addButton->setAccessibleName(tr("Add a fault…"));
     m_addButton->setProperty("link", true);
     m_addButton->setCursor(Qt::ArrowCursor);
+    m_addButton->setGeometry(0, 1, addButtonSize, addButtonSize);
+    m_addButton->setFocusPolicy(Qt::NoFocus); // the strip has the key + instead
     m_addButton->hide();
     connect(m_addButton, &QToolButton::clicked, this, [this] {
         if (runStrip()) {
@@ -103,7 +109,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     connect(&run, &common::run::RunView::changed, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::episodeLogChanged, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
-    connect(&run.cursor(), &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &FaultStrip::followCursor);
     connect(m_editor, &FaultEditor::editStarted, this, [this] {
         m_beforeEdit = runStrip();
         m_shown->preview.reset();
@@ -130,7 +136,29 @@ FaultStrip::~FaultStrip()
 
 void FaultStrip::setViewedRange(std::optional<common::run::TimeRange> range)
 {
-    if (std::exchange(m_viewed, range) != range) {
+    const auto pixelsOf = [this](const std::optional<common::run::TimeRange>& viewed) {
+        return viewed && m_visible ? std::pair(std::round(m_visible->scale.x(viewed->from)),
+                                               std::round(m_visible->scale.x(viewed->to)))
+                                   : std::pair(0.0, 0.0);
+    };
+    if (pixelsOf(std::exchange(m_viewed, range)) != pixelsOf(range)) {
+        update();
+    }
+}
+
+void FaultStrip::setOnlyScrubs(bool onlyScrubs)
+{
+    m_onlyScrubs = onlyScrubs;
+    setFocusPolicy(onlyScrubs ? Qt::NoFocus : Qt::StrongFocus);
+    closeInspector();
+    updateAddButton();
+}
+
+/// In slow motion, the cursor needs many frames for one pixel of the strip.
+void FaultStrip::followCursor()
+{
+    if (!m_visible
+        || std::round(m_visible->scale.x(m_run.cursor().instant())) != m_paintedCursorX) {
         update();
     }
 }
@@ -171,8 +199,8 @@ void FaultStrip::updateAddButton()
     m_addButton->setEnabled(m_editor->canEdit());
     m_addButton->setToolTip(m_editor->canEdit() ? tr("Add a fault…")
                                                 : tr("To add a fault, start the run first."));
-    m_addButton->setVisible(m_visible && m_run.trace()
-                            && session::isEditable(m_run.snapshot().branch()));
+    m_addButton->setVisible((underMouse() || hasFocus()) && !m_onlyScrubs && m_visible
+                            && m_run.trace() && session::isEditable(m_run.snapshot().branch()));
 }
 
 void FaultStrip::refresh()
@@ -185,13 +213,8 @@ void FaultStrip::refresh()
     updateAddButton();
     LayoutJob order;
     if (m_run.trace() && isVisible()) {
-        const auto& about = m_run.trace()->about();
-        common::run::EventFormatter::translateVocabulary(order.vocabulary, about.card.id);
-        const render::TimeScale room{
-            .width = static_cast<double>(width()),
-            .gutter = m_run.trace() == m_input.trace
-                ? m_input.scale.gutter
-                : render::overviewGutterWidth(about, order.vocabulary, m_measure)};
+        const render::TimeScale room{.width = static_cast<double>(width()),
+                                     .gutter = addButtonSize};
         order.input = {m_run.trace(),
                        EventId(m_run.eventCount()),
                        m_run.now(),
@@ -200,11 +223,28 @@ void FaultStrip::refresh()
                        common::run::wholeRunScale(m_run, room, m_plannedEnd),
                        schedule};
     }
-    if (order.input != m_input) {
+    if (differsVisibly(order.input)) {
+        if (order.input.trace) {
+            common::run::EventFormatter::translateVocabulary(order.vocabulary,
+                                                             order.input.trace->about().card.id);
+        }
         m_input = order.input;
         order.serial = ++m_serial;
         m_worker.submit(std::move(order));
     }
+}
+
+/// While the run plays, the layout waits until the run has grown by a pixel.
+bool FaultStrip::differsVisibly(const LayoutInput& input) const
+{
+    auto compared = input;
+    if (m_run.snapshot().running && input.trace
+        && std::abs(input.scale.x(input.now) - input.scale.x(m_input.now)) < 1) {
+        compared.last = m_input.last;
+        compared.now = m_input.now;
+        compared.episodeLog = m_input.episodeLog;
+    }
+    return compared != m_input;
 }
 
 bool FaultStrip::runJob(const LayoutJob& order)
@@ -259,13 +299,6 @@ void FaultStrip::receiveLayout(const LayoutJob& order, const RunStripPtr& strip,
             m_shown->previewLabel = bar->label;
         }
     }
-    setFixedHeight(static_cast<int>(strip->faults.height + strip->responses.height));
-    constexpr int buttonSize = 20;
-    const double titleEnd =
-        4 + m_measure.width(order.vocabulary.translate("faults"), render::Typeface::Ui, 12);
-    m_addButton->setGeometry(
-        static_cast<int>(std::min(titleEnd + 4, strip->scale.gutter - buttonSize)),
-        static_cast<int>(RunStrip::faultsTop) - 1, buttonSize, buttonSize);
     updateAddButton();
     continueDrag();
     update();
@@ -276,43 +309,50 @@ render::Drawing FaultStrip::drawing() const
     if (!runStrip()) {
         return {};
     }
-    const auto& scale = runStrip()->scale;
     auto drawing = runStrip()->faults;
     const auto& outcome = m_editor->preview() && m_shown->preview ? m_shown->preview : runStrip();
-    drawing.addDrawing(outcome->responses, {0, drawing.height});
-    drawing.height += outcome->responses.height;
+    drawing.addDrawing(outcome->responses, {});
     drawBars(drawing);
-
-    const double top = RunStrip::faultsTop - 2;
-    const double length = drawing.height - top - 1;
-    if (m_viewed) {
-        const double left = scale.x(std::clamp(m_viewed->from, Instant{}, m_run.now()));
-        const double right = scale.x(std::clamp(m_viewed->to, Instant{}, m_run.now()));
-        drawing.add(
-            RectItem{{left - 2, top - 2, right - left + 4, 3}, 1.5, {ColorRole::Cursor, 0.6}});
-    }
-    if (const auto range = m_run.selection().innerRange(); range && range->to >= Instant{}) {
-        const double left = std::max(scale.x(range->from), scale.gutter);
-        const Rect frame{left, top, std::max(scale.x(range->to) - left, 2.0), length};
-        drawing.add(RectItem{frame, 0, {ColorRole::Calm, 0.07}});
-        drawing.add(outlineOf(frame, {ColorRole::Calm, 1.5}));
-    }
-    drawing.add(RectItem{
-        {scale.x(m_run.cursor().instant()) - 0.75, top, 1.5, length}, 0, {ColorRole::Cursor}});
+    drawTrack(drawing);
     if (m_editor->state() != FaultEditor::State::Idle) {
         drawEdit(drawing);
     }
     return drawing;
 }
 
+/// Draws the line below the responses, the viewed and the selected range, and the cursor.
+void FaultStrip::drawTrack(render::Drawing& drawing) const
+{
+    constexpr double top = RunStrip::faultsTop - 2;
+    constexpr double track = RunStrip::trackY;
+    constexpr double knob = 5;
+    const auto& scale = runStrip()->scale;
+    drawing.add(RectItem{{scale.gutter, track, scale.plotWidth(), 1.5}, 0, {ColorRole::Line}});
+    if (m_viewed) {
+        const double left = scale.x(std::clamp(m_viewed->from, Instant{}, m_run.now()));
+        const double right = scale.x(std::clamp(m_viewed->to, Instant{}, m_run.now()));
+        drawing.add(
+            RectItem{{left - 2, track, right - left + 4, 3}, 1.5, {ColorRole::Cursor, 0.6}});
+    }
+    if (const auto range = m_run.selection().innerRange(); range && range->to >= Instant{}) {
+        const double left = std::max(scale.x(range->from), scale.gutter);
+        const Rect frame{left, top, std::max(scale.x(range->to) - left, 2.0), track + 2 - top};
+        drawing.add(RectItem{frame, 0, {ColorRole::Calm, 0.07}});
+        drawing.add(outlineOf(frame, {ColorRole::Calm, 1.5}));
+    }
+    const double x = std::round(scale.x(m_run.cursor().instant()));
+    drawing.add(RectItem{{x - 0.75, top, 1.5, track - top}, 0, {ColorRole::Cursor}});
+    drawing.add(RectItem{Rect{x, track + 0.5, 0, 0}.grown(knob), knob, {ColorRole::Cursor}});
+}
+
 void FaultStrip::drawBars(render::Drawing& drawing) const
 {
-    const bool canEdit = m_editor->canEdit();
+    const bool canEdit = m_editor->canEdit() && !m_onlyScrubs;
     const auto isFault = [](const render::DrawingItem& item) {
         return item.hitTarget.kind == render::HitTarget::Kind::Fault;
     };
-    if (canEdit && m_editor->state() == FaultEditor::State::Idle && runStrip()->bars.empty()
-        && std::ranges::none_of(runStrip()->faults.items, isFault)) {
+    if (canEdit && m_addButton->isVisible() && m_editor->state() == FaultEditor::State::Idle
+        && runStrip()->bars.empty() && std::ranges::none_of(runStrip()->faults.items, isFault)) {
         const auto& scale = runStrip()->scale;
         const auto hint =
             tr("To add a fault, click +, or drag along a node's lane in the overview.")
@@ -373,7 +413,8 @@ render::StripBar FaultStrip::editedBar() const
         bar.segments.push_back({x, top, std::max(std::min(length, end - x), narrowest), barHeight});
     }
     bar.rect = {left, top, bar.segments.back().x + bar.segments.back().width - left, barHeight};
-    for (const double y : {top, RunStrip::faultsTop, m_visible->faults.height - barHeight - 1}) {
+    for (const double y : {top, RunStrip::faultsTop, RunStrip::faultsTop + rowPitch,
+                           RunStrip::faultsTop + 2 * rowPitch}) {
         const Rect rect{left, y, bar.rect.width, barHeight};
         if (std::ranges::none_of(m_visible->bars, [&](const render::StripBar& other) {
                 return (!bar.fault || other.fault != bar.fault) && other.rect.overlaps(rect);
@@ -391,17 +432,16 @@ render::StripBar FaultStrip::editedBar() const
 void FaultStrip::drawEdit(render::Drawing& drawing) const
 {
     const auto& scale = runStrip()->scale;
-    const double top = runStrip()->faults.height + RunStrip::responsesTop - 3;
+    const double top = RunStrip::responsesTop - 2;
     const auto oldImpact =
         m_beforeEdit ? std::span(m_beforeEdit->impactSpans) : std::span<const render::TimeSpan>();
     for (auto span = oldImpact.begin(); span != oldImpact.end(); ++span) {
         const double left = scale.x(span->from);
         // Merge nearby spans, because many narrow outlines would hide the edited run's responses.
-        while (span + 1 != oldImpact.end()
-               && scale.x(span[1].from) - scale.x(span->to) < barHeight) {
+        while (span + 1 != oldImpact.end() && scale.x(span[1].from) - scale.x(span->to) < 20) {
             ++span;
         }
-        drawing.add(outlineOf({left, top, scale.x(span->to) - left, drawing.height - top - 2},
+        drawing.add(outlineOf({left, top, scale.x(span->to) - left, RunStrip::trackY - top},
                               {ColorRole::Bad, 1.2, render::Dash::Dashed}));
     }
     const auto* applied = m_editor->isActive() ? nullptr : focusedBar();
@@ -422,18 +462,22 @@ void FaultStrip::drawEdit(render::Drawing& drawing) const
     drawEditLabel(drawing, bar.rect);
 }
 
-/// Draws the label next to the bar if it covers no other bar there, and otherwise over the ruler.
+/// Draws the label next to the bar if it covers no other bar there, and otherwise in another row.
 void FaultStrip::drawEditLabel(render::Drawing& drawing, const Rect& bar) const
 {
     const auto text = editLabel().toStdString();
     const double wide =
         std::min(m_measure.width(text, render::Typeface::UiBold, labelSize) + 14, drawing.width);
-    Rect box{std::clamp(bar.centre().x - wide / 2, 0.0, drawing.width - wide), 0, wide, barHeight};
-    for (const auto& place : {Rect{box.x, std::max(bar.y - barHeight - 3, 0.0), wide, barHeight},
-                              Rect{bar.x + bar.width + 8, bar.y, wide, barHeight}}) {
-        if (place.x + wide <= drawing.width
-            && std::ranges::none_of(runStrip()->bars,
-                                    [&](const auto& each) { return each.rect.overlaps(place); })) {
+    constexpr double high = barHeight + 3;
+    const double centred = std::clamp(bar.centre().x - wide / 2, 0.0, drawing.width - wide);
+    Rect box{centred, bar.y > RunStrip::faultsTop ? bar.y - high - 1 : bar.y + rowPitch, wide,
+             high};
+    for (const double x : {bar.x + bar.width + 8, bar.x - wide - 8}) {
+        const Rect place{x, bar.y - 1.5, wide, high};
+        if (x >= 0 && x + wide <= drawing.width
+            && std::ranges::none_of(runStrip()->bars, [&](const auto& each) {
+                   return each.rect.overlaps(place.grown(-2));
+               })) {
             box = place;
             break;
         }
@@ -478,11 +522,13 @@ void FaultStrip::paintEvent(QPaintEvent* /*event*/)
 {
     if (runStrip()) {
         m_painted = drawing();
+        m_paintedCursorX = std::round(runStrip()->scale.x(m_run.cursor().instant()));
     }
     QPainter painter(this);
     m_painter.paint(painter, m_painted);
     if (hasFocus()) {
-        painter.fillRect(QRect(0, 20, 2, height() - 24), m_theme.colorOf(ColorRole::Calm));
+        painter.fillRect(QRect(addButtonSize - 4, 24, 2, height() - 28),
+                         m_theme.colorOf(ColorRole::Calm));
     }
 }
 

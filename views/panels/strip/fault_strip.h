@@ -16,7 +16,8 @@ namespace lightcone::panels::strip {
 class FaultInspector;
 
 /// Shows the faults and responses of the whole run, and the faults that its scenario plans. A drag
-/// selects a range, or edits a fault. A click on a fault opens its inspector.
+/// moves the cursor's knob, edits a fault, or elsewhere selects a range. A click on a fault opens
+/// its inspector.
 class FaultStrip final : public QWidget
 {
     Q_OBJECT
@@ -47,8 +48,12 @@ public:
     /// position.
     void setNodeFinder(std::function<NodeId(QPointF)> finder) { m_nodeAt = std::move(finder); }
 
-    /// Underlines in the ruler the part of the run that the timeline shows.
+    /// Underlines the part of the run that the timeline shows.
     void setViewedRange(std::optional<common::run::TimeRange>);
+
+    /// While a lesson is narrated, the strip moves the cursor, but neither edits nor selects.
+    void setOnlyScrubs(bool onlyScrubs);
+    [[nodiscard]] bool onlyScrubs() const { return m_onlyScrubs; }
 
     /// Returns true from the start of an edit until the layout of the edited run has arrived.
     [[nodiscard]] bool showsOldRun() const;
@@ -114,6 +119,7 @@ private:
         QPointF position{};
         Instant at{};
         std::optional<DragHandle> grip{}; ///< set if the press has grabbed a bar
+        bool isOnKnob = false;
         bool isDrag = false;
     };
     struct FaultDrag
@@ -141,16 +147,20 @@ private:
     }
 
     void refresh();
+    [[nodiscard]] bool differsVisibly(const LayoutInput&) const;
+    void followCursor();
     SchedulePtr pendingSchedule();
     void updateAddButton();
     bool runJob(const LayoutJob&);
     void receiveLayout(const LayoutJob&, const RunStripPtr& strip, const RunStripPtr& preview);
+    void drawTrack(render::Drawing&) const;
     void drawBars(render::Drawing&) const;
     void drawEdit(render::Drawing&) const;
     void drawEditLabel(render::Drawing&, const render::Rect& bar) const;
 
     // fault_strip_input.cpp
     [[nodiscard]] const render::StripBar* barAt(QPointF) const;
+    [[nodiscard]] bool isOnKnob(QPointF) const;
     [[nodiscard]] const render::StripBar* focusedBar() const;
     [[nodiscard]] render::HitTarget subjectAt(QPointF) const;
     [[nodiscard]] QString tooltipAt(QPointF) const;
@@ -187,6 +197,8 @@ private:
     std::optional<MousePress> m_press;
     std::optional<FaultDrag> m_drag;
     Instant m_plannedEnd{};
+    double m_paintedCursorX = 0;
+    bool m_onlyScrubs = false;
     std::optional<common::run::TimeRange> m_viewed;
     LayoutInput m_input;
     std::uint64_t m_serial = 0;

@@ -1,4 +1,5 @@
 // Mouse and keyboard handling of the fault strip.
+#include "views/common/run/local_time.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/keys.h"
 #include "views/common/theme/text.h"
@@ -44,7 +45,14 @@ const StripBar* barAmong(const std::vector<StripBar>& bars, QPointF at)
 
 const StripBar* FaultStrip::barAt(QPointF at) const
 {
-    return runStrip() ? barAmong(runStrip()->bars, at) : nullptr;
+    return runStrip() && !m_onlyScrubs ? barAmong(runStrip()->bars, at) : nullptr;
+}
+
+bool FaultStrip::isOnKnob(QPointF at) const
+{
+    constexpr double reach = 10;
+    return m_visible && at.y() >= render::RunStrip::responsesTop
+        && std::abs(at.x() - m_visible->scale.x(m_run.cursor().instant())) <= reach;
 }
 
 const StripBar* FaultStrip::focusedBar() const
@@ -58,21 +66,28 @@ HitTarget FaultStrip::subjectAt(QPointF at) const
     if (!runStrip()) {
         return {};
     }
-    const double top = runStrip()->faults.height;
-    return at.y() < top ? runStrip()->faults.hitTest({at.x(), at.y()})
-                        : runStrip()->responses.hitTest({at.x(), at.y() - top});
+    const auto fault = runStrip()->faults.hitTest({at.x(), at.y()});
+    return fault.kind != HitTarget::Kind::None ? fault
+                                               : runStrip()->responses.hitTest({at.x(), at.y()});
 }
 
 QString FaultStrip::tooltipAt(QPointF at) const
 {
     const auto subject = subjectAt(at);
     const auto* bar = barAt(at);
-    auto hint = bar == nullptr ? tr("Drag to select a time range.")
+    auto hint = m_onlyScrubs || isOnKnob(at) ? tr("Drag to move through the run.")
+        : bar == nullptr ? tr("Click to go to this time, or drag to select a time range.")
         : m_editor->canEdit(*bar)
         ? tr("Click to edit the fault, drag to move it, or drag an end to resize it.")
         : tr("Click for the fault's values.");
+    if (!runStrip()) {
+        return hint;
+    }
+    const auto& scale = runStrip()->scale;
+    const auto time =
+        snapped(scale.at(std::max(at.x(), scale.gutter)), roundTickInterval(scale, mouseStep));
     return subject.kind == HitTarget::Kind::None
-        ? hint
+        ? common::run::runTimeText(*m_run.trace(), time) + u'\n' + hint
         : q(runStrip()->tips.at(subject.count)) + u'\n' + hint;
 }
 
@@ -102,6 +117,11 @@ bool FaultStrip::event(QEvent* event)
         }
         refresh();
     }
+    if (type == QEvent::Enter || type == QEvent::Leave || type == QEvent::FocusIn
+        || type == QEvent::FocusOut) {
+        updateAddButton();
+        update();
+    }
     return QWidget::event(event);
 }
 
@@ -113,7 +133,9 @@ void FaultStrip::mousePressEvent(QMouseEvent* event)
         return;
     }
     const auto at = event->position();
-    m_press = MousePress{at, m_visible->scale.at(at.x()), grabAt(at)};
+    const bool scrubs = m_onlyScrubs || isOnKnob(at);
+    m_press =
+        MousePress{at, m_visible->scale.at(at.x()), scrubs ? std::nullopt : grabAt(at), scrubs};
     if (!m_editor->isActive()) {
         m_editor->cancel();
         if (runStrip()) {
@@ -230,7 +252,8 @@ void FaultStrip::mouseMoveEvent(QMouseEvent* event)
     const auto at = event->position();
     if (!m_press) {
         const auto* bar = barAt(at);
-        setCursor(bar == nullptr                ? Qt::IBeamCursor
+        setCursor(m_onlyScrubs || isOnKnob(at)  ? Qt::SizeHorCursor
+                      : bar == nullptr          ? Qt::IBeamCursor
                       : m_editor->canEdit(*bar) ? cursorOf(dragHandleAt(*bar, at.x()))
                                                 : Qt::PointingHandCursor);
         return;
@@ -242,6 +265,9 @@ void FaultStrip::mouseMoveEvent(QMouseEvent* event)
     m_press->isDrag = true;
     const auto time = m_visible->scale.at(at.x());
     const auto step = roundTickInterval(m_visible->scale, mouseStep);
+    if (press.isOnKnob) {
+        return goTo(time);
+    }
     if (press.grip) {
         const auto node = press.grip == DragHandle::Whole && m_nodeAt
             ? m_nodeAt(event->globalPosition())
@@ -281,7 +307,7 @@ void FaultStrip::click(const MousePress& press)
 {
     const auto subject = subjectAt(press.position);
     const auto& harm = runStrip()->impactSpans;
-    if (subject.kind == HitTarget::Kind::Operation && !harm.empty()) {
+    if (subject.kind == HitTarget::Kind::Operation && !harm.empty() && !m_onlyScrubs) {
         // A label can be drawn next to the requests that it counts, so use the nearest span.
         const auto span = std::ranges::min(harm, {}, [&](const render::TimeSpan& each) {
             return std::max(each.from - press.at, press.at - each.to);

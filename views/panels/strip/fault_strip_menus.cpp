@@ -12,7 +12,7 @@ using render::StripBar;
 
 void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
 {
-    if (!runStrip() || m_editor->isActive()) {
+    if (!runStrip() || m_editor->isActive() || m_onlyScrubs) {
         return;
     }
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;

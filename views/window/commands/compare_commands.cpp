@@ -240,23 +240,20 @@ pages::compare::ComparePage* CompareCommands::compareWithoutAct(EventId act)
     if (!compare(tr("the scenario without the fault"), make, compared)) {
         return nullptr;
     }
-    const auto whatIf = compared.whatIf;
-    compared.heading = pages::compare::CompareFormatter::whatIfQuestion(whatIf->omitted);
-    auto* page = open(std::move(compared));
-    connect(page, &pages::compare::ComparePage::keepBranchRequested, this,
-            [this, page, whatIf, parent = branch.trace] {
-                const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
-                if (!session::addWhatIfAsBranch(m_shared.run.session(), parent, *whatIf,
-                                                name.toStdString())) {
-                    QMessageBox::warning(&m_window, tr("Rerun without this fault"),
-                                         tr("The parent branch has been undone or removed."));
-                    return;
-                }
-                m_shared.cursor.setFollowsEnd(true);
-                m_shared.run.pollSoon();
-                page->close();
-            });
-    return page;
+    compared.heading = pages::compare::CompareFormatter::whatIfQuestion(compared.whatIf->omitted);
+    return open(std::move(compared));
+}
+
+void CompareCommands::reopen(const pages::compare::ComparedRuns& old)
+{
+    pages::compare::ComparedRuns compared{
+        .names = old.names, .heading = old.heading, .lesson = old.lesson, .whatIf = old.whatIf};
+    const auto make = [&](const Progress&) -> Result<std::array<RunPrefix, 2>> {
+        return std::array{old.run(0), old.run(1)};
+    };
+    if (compare(old.heading, make, compared)) {
+        open(std::move(compared));
+    }
 }
 
 void CompareCommands::askCompare()
@@ -369,6 +366,20 @@ bool CompareCommands::compare(const QString& doing, const RunMaker& make,
 pages::compare::ComparePage* CompareCommands::open(pages::compare::ComparedRuns compared)
 {
     auto* page = new pages::compare::ComparePage(m_shared.theme, std::move(compared), &m_window);
+    connect(page, &pages::compare::ComparePage::keepBranchRequested, this,
+            [this, page, whatIf = page->compared().whatIf,
+             parent = page->compared().run(0).recording.trace] {
+                const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
+                if (!session::addWhatIfAsBranch(m_shared.run.session(), parent, *whatIf,
+                                                name.toStdString())) {
+                    QMessageBox::warning(&m_window, tr("Rerun without this fault"),
+                                         tr("The parent branch has been undone or removed."));
+                    return;
+                }
+                m_shared.cursor.setFollowsEnd(true);
+                m_shared.run.pollSoon();
+                page->close();
+            });
     emit comparisonOpened(page);
     return page;
 }

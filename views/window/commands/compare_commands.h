@@ -54,6 +54,9 @@ public:
     /// Compares the open lesson on a real system with its simulated version.
     pages::compare::ComparePage* compareWithTwin();
 
+    /// Opens the comparison of a replaced window again.
+    void reopen(const pages::compare::ComparedRuns& old);
+
     /// The injected bugs that the open lesson demonstrates.
     [[nodiscard]] const QStringList& injectedBugs() const { return m_injectedBugs; }
 

@@ -15,7 +15,7 @@
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/program_panels.h"
-#include "views/window/stage/run_controls.h"
+#include "views/window/parts/request_field.h"
 
 #include <QMessageBox>
 
@@ -87,13 +87,13 @@ void RunCommands::addSearches()
 void RunCommands::addRequests()
 {
     m_actions.add("request", tr("Enter a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
-        if (!m_panels.controls().isVisible()) {
+        if (!m_panels.requestField().parentWidget()->isVisible()) {
             m_panels.stage().reveal(PanelId::Episodes);
         }
-        m_panels.controls().focusRequest();
+        m_panels.requestField().showAndFocus();
     });
     m_actions.add("send", tr("Send the request"), {Qt::CTRL | Qt::Key_Return},
-                  [this] { m_panels.controls().sendRequest(); });
+                  [this] { m_panels.requestField().send(); });
 }
 
 void RunCommands::refresh()

@@ -4,14 +4,12 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/staged_run.h"
 #include "views/common/run/stepping/manual_stepper.h"
-#include "views/pages/lesson/style_property.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/lesson/solved_puzzle.h"
 #include "views/window/lesson/stage_footer.h"
 
 #include <QHBoxLayout>
 #include <QShortcut>
-#include <QSplitter>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -22,8 +20,6 @@ using common::theme::Space;
 using pages::lesson::LessonPlayer;
 
 namespace {
-
-constexpr int largeColumn = 400; ///< texts are larger if the column is at least this wide
 
 render::Highlight highlightOf(const scenario::pacing::Focus& focus)
 {
@@ -127,22 +123,35 @@ void LessonStage::showPuzzleComparison()
     emit pageOpened(page);
 }
 
-/// Adds shortcuts for Page Up and Page Down, which a presentation remote sends.
+/// Adds shortcuts for the keys that a presentation remote sends: Page Up and Page Down, or the
+/// arrows.
 void LessonStage::addPageKeys()
 {
-    const auto add = [this](Qt::Key key, auto action) {
-        connect(m_pageKeys.emplace_back(new QShortcut(key, &m_stage)), &QShortcut::activated, this,
+    const auto add = [this](Qt::Key page, Qt::Key arrow, auto action) {
+        connect(m_pageKeys.emplace_back(new QShortcut(page, &m_stage)), &QShortcut::activated, this,
                 action);
+        connect(m_arrowKeys.emplace_back(new QShortcut(arrow, &m_stage)), &QShortcut::activated,
+                this, action);
     };
     const auto isReading = [this] { return m_narrating && !m_shared.playback.isManual(); };
-    add(Qt::Key_PageDown, [this, isReading] {
+    add(Qt::Key_PageDown, Qt::Key_Right, [this, isReading] {
         isReading() ? m_panel->goForward() : m_shared.playback.takeSelectedStep();
     });
-    add(Qt::Key_PageUp,
+    add(Qt::Key_PageUp, Qt::Key_Left,
         [this, isReading] { isReading() ? m_player.goBack() : m_shared.playback.stepBack(); });
-    connect(&m_shared.run.stepper(), &common::run::ManualStepper::modeChanged, this,
-            &LessonStage::updateColumnWidth);
-    updateColumnWidth();
+    connect(&m_stage, &Stage::arranged, this, &LessonStage::followLayout);
+    followLayout();
+}
+
+void LessonStage::followLayout()
+{
+    m_panel->setCompact(m_stage.mode() == FrameMode::PresentedStepping);
+    for (auto* key : m_pageKeys) {
+        key->setEnabled(m_narrating || m_stage.isPresenting() || m_shared.playback.isManual());
+    }
+    for (auto* key : m_arrowKeys) {
+        key->setEnabled(m_stage.isPresenting());
+    }
 }
 
 void LessonStage::restoreFrom(const LessonStage& old)
@@ -157,9 +166,7 @@ void LessonStage::restoreFrom(const LessonStage& old)
 void LessonStage::setPresenting(bool presenting)
 {
     m_topology.showLegend(false);
-    m_presenting = presenting;
     m_topology.setPresented(presenting);
-    updateColumnWidth();
 }
 
 void LessonStage::setPath(const QString& path)
@@ -244,27 +251,7 @@ void LessonStage::refresh()
     const bool noticed = !m_notice.isHidden();
     (telling ? m_panel->notices() : m_stage.banners()).insertWidget(0, &m_notice);
     m_notice.setVisible(noticed);
-    // Show the lesson column only after the panels are hidden. Both at once would enlarge a small
-    // window.
-    m_panel->hide();
     emit narratingChanged(telling);
-    for (auto* splitter : m_stage.findChildren<QSplitter*>()) {
-        // Otherwise the layout would still reserve the width of the hidden panels.
-        splitter->updateGeometry();
-    }
-    updateColumnWidth();
-}
-
-void LessonStage::updateColumnWidth()
-{
-    const int width = Stage::columnWidthFor(window()->width());
-    m_panel->setFixedWidth(width);
-    m_panel->setVisible(m_narrating);
-    pages::lesson::setStyleProperty(*m_panel, "type",
-                                    QString::fromLatin1(width >= largeColumn ? "large" : ""));
-    for (auto* key : m_pageKeys) {
-        key->setEnabled(m_narrating || m_presenting || m_shared.playback.isManual());
-    }
 }
 
 void LessonStage::updateHighlight()

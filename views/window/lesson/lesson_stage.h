@@ -30,13 +30,10 @@ public:
     /// Shows a button for this command in the lesson's column while the command is enabled.
     void addCommand(QAction& action) { m_panel->addCommand(action); }
 
-    /// Shows the column while a lesson is narrated, with a width that fits the window.
-    void updateColumnWidth();
-
     /// Continues the lesson where a replaced window left off.
     void restoreFrom(const LessonStage& old);
 
-    /// A presentation enables the keys of a remote control also outside of a lesson.
+    /// Tells the cluster's picture whether the window presents.
     void setPresenting(bool presenting);
 
     /// Reads the open scenario's title, its position in the learning path, and its translation.
@@ -69,6 +66,7 @@ private:
     void connectLesson();
     void showPuzzleComparison();
     void addPageKeys();
+    void followLayout();
     void positionSkipLabel();
 
     WindowContext m_shared;
@@ -81,10 +79,10 @@ private:
     pages::lesson::LessonColumn* m_panel;
 
     std::vector<QShortcut*> m_pageKeys;
+    std::vector<QShortcut*> m_arrowKeys;
     QLabel* m_skipped; ///< "160 ms later", over the picture
     QString m_path;
     bool m_narrating = false;
-    bool m_presenting = false;
 };
 
 } // namespace lightcone::window

@@ -64,7 +64,7 @@ StageFooter::StageFooter(const common::theme::Theme& theme, common::run::RunView
     m_everything->setObjectName(QStringLiteral("showEverything"));
     m_everything->setProperty("link", true);
     m_everything->setFocusPolicy(Qt::TabFocus);
-    stage.addFooter(*this);
+    stage.setFooter(*this);
     run.staged().beforeChange = [self = QPointer(this)] {
         if (self) {
             self->fadeOut();
@@ -94,11 +94,14 @@ void StageFooter::arrange()
     m_everything->setText(m_run.staged().showsEverything() ? tr("Show less")
                                                            : tr("Show everything"));
     m_everything->adjustSize();
-    setFixedHeight(
-        std::max(m_everything->height(), static_cast<int>(render::gaugeBandHeight(staging))));
+    const int height =
+        std::max(m_everything->height(), static_cast<int>(render::gaugeBandHeight(staging)));
+    // The strip would name nodes and use terms that the lesson's stage still hides.
+    m_stage.showPictures({.hasUpper = staging.nodesPicture || staging.boardPicture,
+                          .hasLower = staging.timelinePicture,
+                          .hasBar = !m_run.staging(),
+                          .footerHeight = m_run.staged().hasStage() ? height : 0});
     resizeEvent(nullptr);
-    setVisible(m_run.staged().hasStage());
-    m_stage.showPictures(staging.nodesPicture || staging.boardPicture, staging.timelinePicture);
     readGauges();
     update();
 }

@@ -50,7 +50,8 @@ void Menus::addMenus(const PanelSet& panels)
     view << panels.menuEntries(PanelCommand::Kind::Navigate);
     view << QStringList{"scenarioText", ""};
     view << panels.menuEntries(PanelCommand::Kind::Toggle);
-    view << QStringList{"lamportClocks", "vectorClocks", "", "present", "", "themes", "languages"};
+    view << QStringList{"lamportClocks", "vectorClocks", "", "fill", "present", "",
+                        "themes",        "languages"};
     addMenu(tr("&View"), view);
     addMenu(tr("&Help"), {"contents", "keys", "", "firstNode", "newLesson", "", "about"});
 }

@@ -1,6 +1,7 @@
 #include "views/window/panels/checks_panel.h"
 
 #include "views/window/commands/commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/panels/episodes_panel.h"
 #include "views/window/parts/program_panels.h"
 
@@ -15,8 +16,11 @@ ChecksPanel::ChecksPanel(PanelSet& panels, EpisodesPanel& happened)
     setTab({.id = PanelId::Checks,
             .area = PanelArea::Column,
             .title = tr("Checks"),
-            .content = m_view,
-            .offered = true});
+            .content = m_view});
+    setCommand(
+        {.kind = PanelCommand::Kind::Show, .id = "checks", .text = tr("Checks"), .run = [this] {
+             m_stage.reveal(PanelId::Checks);
+         }});
 }
 
 void ChecksPanel::connectTo(WindowCommands& commands)
@@ -25,15 +29,21 @@ void ChecksPanel::connectTo(WindowCommands& commands)
             &ProgramPanels::followFinding);
     connect(m_view, &panels::inspector::ChecksView::countsChanged, this,
             &WindowPanel::countsChanged);
+    connect(&commands.files(), &FileCommands::aboutToReplaceRun, this,
+            [this] { m_stage.setOffered(PanelId::Checks, false); });
 }
 
-/// Updates the tab's title, which shows counts only if some check has not passed.
+/// While all checks hold, the link below *What happened* says enough. The tab appears when that
+/// link opens it, or with counts when a check has not passed.
 void ChecksPanel::refreshTab()
 {
     const auto& checks = m_view->model();
     m_episodes.view().showChecks(checks.holdingCount(),
                                  checks.decidedCount() - checks.holdingCount(),
                                  checks.count(panels::inspector::CheckModel::State::Suspect));
+    if (checks.holdingCount() != checks.decidedCount()) {
+        m_stage.setOffered(PanelId::Checks, true);
+    }
     const auto counted = tr("Checks %1/%2").arg(checks.holdingCount()).arg(checks.decidedCount());
     m_stage.setTitle(PanelId::Checks,
                      checks.holdingCount() == checks.decidedCount() ? tr("Checks")

@@ -82,7 +82,7 @@ void DetailsPanel::connectRequest(WindowCommands& commands)
         using namespace std::chrono_literals;
         const auto at = m_shared.run.timeOf(event);
         m_shared.playback.goTo(trace::eventAt(*m_shared.run.trace(), at));
-        m_stage.reveal(PanelId::Timeline);
+        m_stage.openMessages();
         m_panels.timeline().showMessages(at - 25ms, at + 300ms);
     });
     connect(m_view, &RequestDetails::whatIfRequested, this,

@@ -26,7 +26,7 @@ void EpisodesPanel::connectTo(WindowCommands& commands)
     using panels::episodes::EpisodeList;
     connect(m_view, &EpisodeList::messagesRequested, this, [this](Instant from, Instant to) {
         auto& timeline = m_panels.timeline();
-        m_stage.reveal(PanelId::Timeline);
+        m_stage.openMessages();
         timeline.showMessages(from, to);
         // The step axis may not fit all messages of the range, so centre on the cursor.
         if (timeline.canvas().showsSteps()) {

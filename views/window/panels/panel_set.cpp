@@ -1,20 +1,39 @@
 #include "views/window/panels/panel_set.h"
 
+#include "engine/trace/capabilities.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
+#include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
 #include "views/window/parts/log_panels.h"
+#include "views/window/parts/request_field.h"
+#include "views/window/stage/client_controls.h"
 #include "views/window/stage/filter_bar.h"
+#include "views/window/stage/presentation_bar.h"
+#include "views/window/stage/run_clock.h"
 #include "views/window/stage/run_controls.h"
 #include "views/window/stage/run_heading.h"
+#include "views/window/stage/run_status.h"
 #include "views/window/stage/selection_breadcrumb.h"
-
-#include <QToolButton>
 
 #include <algorithm>
 #include <iterator>
 #include <map>
 
 namespace lightcone::window {
+
+namespace {
+
+/// Returns false for a history of clients, and for logs whose nodes have no state to show.
+bool hasCluster(const trace::RunInfo& about)
+{
+    const bool hasStates = about.card.state && !about.card.state->fields.empty();
+    return !about.members.empty() && (hasStates || !trace::capabilitiesOf(about).readsLines);
+}
+
+} // namespace
 
 PanelSet::PanelSet(const WindowContext& shared, ActionRegistry& actions, Stage& stage)
     : QObject(stage.window())
@@ -24,9 +43,42 @@ PanelSet::PanelSet(const WindowContext& shared, ActionRegistry& actions, Stage& 
 {
     registerPanels();
     addTabs();
-    stage.addFilter(m_filter->button(), *m_filter);
+    stage.addFilter(*m_filter);
     m_logPanels = new LogPanels(shared, stage, *m_timeline);
     stage.resetForRun();
+    connectStage();
+}
+
+void PanelSet::connectStage()
+{
+    using common::run::RunView;
+    using panels::topology::Topology;
+    auto& run = m_shared.run;
+    const auto followRun = [this, &run] {
+        m_stage.setHasCluster(!run.trace() || hasCluster(run.trace()->about()));
+    };
+    followRun();
+    connect(&run, &RunView::opened, this, followRun);
+    connect(&run, &RunView::selectionChanged, this, [this, &run] {
+        if (!run.selection().innerRange()) {
+            m_stage.closeMessages();
+        }
+    });
+    connect(&run.stepper(), &common::run::ManualStepper::modeChanged, &m_stage,
+            &Stage::closeMessages);
+    connect(m_topology, &Topology::nodesShareChanged, this,
+            [this] { m_stage.storeNodesShare(m_topology->nodesShare()); });
+    connect(&m_stage, &Stage::arranged, this, [this] {
+        const QSignalBlocker quiet(m_topology);
+        m_topology->setNodesShare(m_stage.nodesShare());
+        // F9 enlarges the picture that has the focus.
+        const auto* focused = m_stage.window()->focusWidget();
+        const bool fills = m_stage.isPanelMaximized(PanelId::Cluster);
+        m_topology->showParts(fills && focused == &m_topology->board()
+                                  ? Topology::VisibleParts::Board
+                                  : fills && focused == m_topology ? Topology::VisibleParts::Nodes
+                                                                   : Topology::VisibleParts::Both);
+    });
 }
 
 /// Adds the panels to the stage in tab order, not in the order of their registration.
@@ -71,18 +123,23 @@ QStringList PanelSet::menuEntries(PanelCommand::Kind kind) const
     return ids;
 }
 
-void PanelSet::buildColumn()
+void PanelSet::buildControls()
 {
     auto* window = m_stage.window();
-    QList<QAction*> ofBranches;
-    for (const auto* id : {"fork", "compare", "renameBranch", "removeBranch"}) {
-        ofBranches << m_actions[id];
-    }
-    m_controls = new RunControls(m_shared, m_actions, window);
-    m_stage.setColumnWidgets(
-        *new RunHeading(m_shared.run, ofBranches, window),
-        *new SelectionBreadcrumb(m_shared.theme, m_shared.run, *m_actions["back"], window),
-        *m_controls);
+    auto* heading = new RunHeading(m_shared.run, m_actions, window);
+    auto* path = new SelectionBreadcrumb(m_shared.theme, m_shared.run, *m_actions["back"], window);
+    m_requestField = new RequestField(m_shared, window);
+    m_status = new RunStatus(m_shared, window);
+    m_stage.setColumnWidgets({heading, path}, {m_requestField, m_status});
+
+    auto* clients = new ClientControls(m_shared, m_actions, window);
+    m_topology->addToToolbar(clients);
+    connect(clients, &ClientControls::requestSent, m_status, &RunStatus::trackRequest);
+    connect(m_requestField, &RequestField::requestSent, m_status, &RunStatus::trackRequest);
+
+    auto* transport = new RunControls(m_shared, m_actions, window);
+    m_stage.setBarEnds(*transport, *new RunClock(m_shared, window));
+    m_stage.setPresentationBar(*new PresentationBar(m_shared, m_actions, &m_stage));
 }
 
 void PanelSet::connectTo(WindowCommands& commands)

@@ -10,13 +10,18 @@ namespace lightcone::panels::timeline {
 class Timeline;
 }
 
+namespace lightcone::panels::topology {
+class Topology;
+}
+
 namespace lightcone::window {
 
-class RunControls;
 class FilterBar;
 class LessonStage;
 class LogPanels;
 class NoticeBar;
+class RequestField;
+class RunStatus;
 
 /// The panels of a main window, and the few widgets that panels and commands share. It passes each
 /// call to all panels, in the order of their registration.
@@ -33,9 +38,9 @@ public:
     /// Returns the ids of the commands of one kind that the View menu lists.
     [[nodiscard]] QStringList menuEntries(PanelCommand::Kind kind) const;
 
-    /// Creates the column's heading, selection path and controls. All actions must already be
-    /// registered.
-    void buildColumn();
+    /// Creates the controls around the panels: in the column, the cluster's toolbar and the bar.
+    /// All actions must already be registered.
+    void buildControls();
 
     // These functions forward to all panels; see WindowPanel.
     void connectTo(WindowCommands& commands);
@@ -59,12 +64,14 @@ public:
     [[nodiscard]] NoticeBar& notice() const { return *m_notice; }
     [[nodiscard]] LessonStage& lesson() const { return *m_lesson; }
     [[nodiscard]] LogPanels& logPanels() const { return *m_logPanels; }
-    /// Requires that buildColumn() has been called.
-    [[nodiscard]] RunControls& controls() const { return *m_controls; }
+    // These two require that buildControls() has been called.
+    [[nodiscard]] RunStatus& status() const { return *m_status; }
+    [[nodiscard]] RequestField& requestField() const { return *m_requestField; }
 
 private:
     void registerPanels(); ///< in panels.cpp
     void addTabs();
+    void connectStage();
 
     template <typename Panel, typename... Arguments>
     Panel& add(Arguments&... arguments)
@@ -80,11 +87,13 @@ private:
     std::vector<WindowPanel*> m_panels;
     const WindowCommands* m_commands = nullptr;
     panels::timeline::Timeline* m_timeline = nullptr;
+    panels::topology::Topology* m_topology = nullptr;
     FilterBar* m_filter = nullptr;
     NoticeBar* m_notice = nullptr;
     LessonStage* m_lesson = nullptr;
     LogPanels* m_logPanels = nullptr;
-    RunControls* m_controls = nullptr;
+    RunStatus* m_status = nullptr;
+    RequestField* m_requestField = nullptr;
 };
 
 } // namespace lightcone::window

@@ -31,7 +31,7 @@ void RequestsPanel::connectTo(WindowCommands& /*commands*/)
         if (!m_panels.lesson().player().isNarrating()) {
             m_stage.reveal(PanelId::Details);
         }
-        m_stage.reveal(PanelId::Timeline);
+        m_origin.opensMessages ? m_stage.openMessages() : m_stage.reveal(PanelId::Timeline);
         if (!m_view->isVisible()) {
             m_panels.timeline().setFocus();
         }
@@ -49,14 +49,23 @@ void RequestsPanel::storeOrigin()
     if (!m_shared.run.selection().request()) {
         auto fronts = m_stage.offeredPanels();
         std::erase_if(fronts, [this](PanelId id) { return !m_stage.isInFront(id); });
+        // A link in the column opens the request's messages. A click in a picture only selects the
+        // request, and must not move that picture.
+        const bool isLink = std::ranges::any_of(
+            std::array{PanelId::Episodes, PanelId::Details},
+            [this](PanelId id) { return m_stage.panel(id).content->underMouse(); });
+        const bool wasReading = m_stage.mode() == FrameMode::Reading;
         m_origin = {std::move(fronts), m_window.focusWidget(),
-                    m_panels.timeline().canvas().showsOverview()};
+                    m_panels.timeline().canvas().showsOverview(), wasReading, isLink || wasReading};
     }
 }
 
 void RequestsPanel::returnToOrigin()
 {
     const auto origin = std::exchange(m_origin, {});
+    if (!origin.wasReading) {
+        m_stage.closeMessages();
+    }
     for (const auto id : origin.fronts) {
         m_stage.bringForward(id);
     }

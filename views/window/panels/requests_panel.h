@@ -27,6 +27,8 @@ private:
         std::vector<PanelId> fronts{};
         QPointer<QWidget> focus{};
         bool showsOverview = false;
+        bool wasReading = false; ///< true if the lower pane had most of the height
+        bool opensMessages = false;
     };
 
     void storeOrigin();

@@ -99,10 +99,6 @@ void LogPanels::updateVisibility()
     }
     m_stage.bringForward(PanelId::Findings);
     m_stage.revealBeside(PanelId::Lines);
-    // If the nodes have no state to show, give most of the height to the timeline.
-    if (const auto state = trace->about().card.state; !state || state->fields.empty()) {
-        m_stage.suggestUpperPercent(33);
-    }
 }
 
 void LogPanels::showEventInTimeline(EventId event)

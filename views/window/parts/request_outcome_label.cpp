@@ -11,13 +11,11 @@ namespace lightcone::window {
 
 RequestOutcomeLabel::RequestOutcomeLabel(const common::theme::Theme& theme,
                                          common::run::RunView& run, QWidget* parent)
-    : QLabel(parent)
+    : ElidingLabel(parent)
     , m_theme(theme)
     , m_run(run)
 {
     setObjectName(QStringLiteral("answer"));
-    setTextFormat(Qt::PlainText);
-    setMinimumWidth(1);
     hide();
     const auto forget = [this] {
         m_requestText.clear();
@@ -94,7 +92,7 @@ void RequestOutcomeLabel::showOutcome(const QString& text, render::ColorRole col
     if (text == accessibleName()) {
         return;
     }
-    setText(fontMetrics().elidedText(text, Qt::ElideRight, parentWidget()->width()));
+    setText(text);
     setToolTip(plainTooltip(
         m_tracked->act ? q(trace::textOf((*m_run.trace())[m_tracked->act])) + u'\n' + text : text));
     setAccessibleName(text);

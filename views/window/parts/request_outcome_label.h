@@ -3,13 +3,12 @@
 #include "views/common/run/run_view.h"
 #include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
-
-#include <QLabel>
+#include "views/window/parts/eliding_label.h"
 
 namespace lightcone::window {
 
 /// Shows the outcome of the last request that the user has sent.
-class RequestOutcomeLabel final : public QLabel
+class RequestOutcomeLabel final : public ElidingLabel
 {
     Q_OBJECT
 

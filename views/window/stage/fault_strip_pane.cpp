@@ -1,6 +1,5 @@
 #include "views/window/stage/fault_strip_pane.h"
 
-#include <QFrame>
 #include <QMenu>
 #include <QMouseEvent>
 #include <QVBoxLayout>
@@ -23,21 +22,12 @@ FaultStripPane::FaultStripPane(const common::theme::Theme& theme, common::run::R
     , m_canvas(canvas)
     , m_strip(new panels::strip::FaultStrip(theme, run, this))
 {
-    using common::theme::Space;
-    auto* card = new QFrame(this);
-    card->setProperty("kind", "sheet");
-    auto* inner = new QVBoxLayout(card);
-    inner->setContentsMargins(Space::wide, 2, Space::wide, 0);
-    inner->addWidget(m_strip);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(Space::small, 0, Space::small, Space::tight);
-    outer->addWidget(card);
-    stage.addFooter(*this);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->addWidget(m_strip);
+    stage.setScrubber(*this);
 
-    const auto place = [this, &stage] {
-        setVisible(stage.showsStrip());
-        m_canvas.setAboveStrip(stage.showsStrip());
-    };
+    const auto place = [this, &stage] { m_canvas.setAboveStrip(stage.showsBar()); };
     place();
     connect(&stage, &Stage::arranged, this, place);
     connect(m_strip, &panels::strip::FaultStrip::rangeSelected, this,
@@ -111,7 +101,7 @@ const render::StripBar* FaultStripPane::barAt(QPointF at) const
 
 void FaultStripPane::addLaneCommands(QMenu& menu, QPointF at)
 {
-    if (!isVisible() || !m_strip->runStrip() || editor().isActive()) {
+    if (!isVisible() || m_strip->onlyScrubs() || !m_strip->runStrip() || editor().isActive()) {
         return;
     }
     if (const auto* bar = barAt(at)) {
@@ -134,8 +124,9 @@ std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) c
     const auto& scale = m_canvas.scale();
     const bool showsAll = scale.first <= Instant{} && scale.last() >= m_run.now();
     const auto node = laneAt(at, showsAll ? m_canvas.height() : lanePressReach);
-    if (!node || !isVisible() || !m_strip->visibleStrip() || !editor().canEdit()
-        || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + panels::strip::handleReach) {
+    if (!node || !isVisible() || m_strip->onlyScrubs() || !m_strip->visibleStrip()
+        || !editor().canEdit() || at.x() < scale.gutter
+        || at.x() > scale.x(m_run.now()) + panels::strip::handleReach) {
         return std::nullopt;
     }
     if (m_strip->showsOldRun()) {

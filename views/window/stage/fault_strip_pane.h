@@ -6,7 +6,7 @@
 
 namespace lightcone::window {
 
-/// Hosts the fault strip below the pictures. It also lets the user edit faults by dragging along
+/// Hosts the fault strip in the bar. It also lets the user edit faults by dragging along
 /// the overview's lanes, and shows each preview in the overview.
 class FaultStripPane final : public QWidget
 {

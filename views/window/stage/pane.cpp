@@ -1,6 +1,7 @@
 #include "views/window/stage/pane.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QPainter>
 #include <QTabBar>
 #include <QToolButton>
@@ -15,6 +16,7 @@ using render::ColorRole;
 namespace {
 
 constexpr double cardRadius = 10;
+constexpr int headHeight = 34;
 
 void moveIntoLayout(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool shown)
 {
@@ -25,14 +27,15 @@ void moveIntoLayout(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool s
     widget.setVisible(shown);
 }
 
-} // namespace
-
 QToolButton* makeMaximizeButton(const common::theme::Theme& theme, QWidget* parent)
 {
     auto* button = new QToolButton(parent);
     button->setProperty("bare", true);
     button->setCheckable(true);
     button->setFixedSize(20, 20);
+    auto policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    button->setSizePolicy(policy);
     button->setIconSize(QSize(11, 11));
     button->setFocusPolicy(Qt::TabFocus);
     button->setCursor(Qt::ArrowCursor);
@@ -49,6 +52,8 @@ QToolButton* makeMaximizeButton(const common::theme::Theme& theme, QWidget* pare
     dress();
     return button;
 }
+
+} // namespace
 
 Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     : QWidget(parent)
@@ -68,15 +73,18 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setAccessibleName(tr("Panels"));
     (new QHBoxLayout(m_tools))->setContentsMargins(0, 0, 0, 0);
-    m_maximize->setVisible(style != PaneStyle::Plain);
+    m_tools->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_head->setFixedHeight(headHeight);
 
     const bool plain = style == PaneStyle::Plain;
-    m_row->setContentsMargins(plain ? Space::medium - 2 : Space::medium, plain ? 0 : 6,
+    m_row->setContentsMargins(plain ? Space::medium - 2 : Space::medium, plain ? 0 : 2,
                               plain ? 0 : Space::small, 0);
     m_row->setSpacing(plain ? 0 : 6);
     m_row->addWidget(m_tabs);
     m_row->addWidget(m_tools, 1);
-    m_row->addWidget(m_maximize);
+    if (!plain) {
+        m_row->addWidget(m_maximize);
+    }
 
     // A card's content must not paint over its border and its round corners.
     const int border = style == PaneStyle::Card ? 1 : 0;
@@ -84,8 +92,15 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     m_column->setSpacing(0);
     m_column->addWidget(m_head);
 
-    connect(m_tabs, &QTabBar::currentChanged, this,
-            [this](int index) { emit tabChosen(m_listed.at(static_cast<std::size_t>(index))); });
+    const auto choose = [this](int index) {
+        emit tabChosen(m_listed.at(static_cast<std::size_t>(index)));
+    };
+    connect(m_tabs, &QTabBar::currentChanged, this, choose);
+    connect(m_tabs, &QTabBar::tabBarClicked, this, [this, choose](int index) {
+        if (index >= 0 && index == m_tabs->currentIndex()) {
+            choose(index);
+        }
+    });
     connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
@@ -98,7 +113,7 @@ void Pane::setPanels(const std::vector<const StagePanel*>& panels, const StagePa
                            shown);
         }
     };
-    // Show the front panel last. Two visible panels at once could enlarge a small window.
+    // Show the front panel last, so that it never shares the pane with the previous one.
     for (const auto* panel : panels) {
         if (panel != front) {
             place(*panel, false);
@@ -108,7 +123,7 @@ void Pane::setPanels(const std::vector<const StagePanel*>& panels, const StagePa
         place(*front, true);
     }
     listTabs(panels, front);
-    m_head->setVisible(m_style != PaneStyle::Picture || m_listed.size() > 1);
+    updateHead();
     const auto* content = front != nullptr ? front->content : nullptr;
     if (std::exchange(m_front, content) != content) {
         update();
@@ -153,19 +168,44 @@ void Pane::showTabs(bool shown)
     m_tabs->setVisible(shown);
 }
 
-void Pane::addButton(QWidget& button)
+void Pane::setPresented(bool presented)
 {
-    m_row->insertWidget(m_row->count() - 1, &button);
+    if (std::exchange(m_isPresented, presented) != presented) {
+        updateHead();
+        update();
+    }
 }
 
-void Pane::addBar(QWidget& bar)
+void Pane::setMaximized(bool maximized)
 {
-    m_column->insertWidget(1, &bar);
+    m_maximize->setChecked(maximized);
+    updateHead();
+}
+
+void Pane::updateHead()
+{
+    const bool isMaximized = m_maximize->isChecked();
+    m_head->setVisible(!m_isPresented
+                       && (m_style != PaneStyle::Picture || m_listed.size() > 1 || isMaximized));
+    m_maximize->setVisible(m_style != PaneStyle::Plain && (isMaximized || underMouse()));
+}
+
+void Pane::addToHead(QWidget& widget)
+{
+    m_row->insertWidget(m_row->indexOf(m_maximize), &widget);
+}
+
+bool Pane::event(QEvent* event)
+{
+    if (event->type() == QEvent::Enter || event->type() == QEvent::Leave) {
+        updateHead();
+    }
+    return QWidget::event(event);
 }
 
 void Pane::paintEvent(QPaintEvent* /*event*/)
 {
-    if (m_style != PaneStyle::Card) {
+    if (m_style != PaneStyle::Card || m_isPresented) {
         return;
     }
     // If the front view has its own background colour, the whole card uses that colour.

@@ -18,8 +18,8 @@ enum class PanelId {
     Episodes,
     Findings,
     Details,
-    Causes,
     Checks,
+    Causes,
     Library,
     Cluster, ///< the nodes and the board
     Follow,
@@ -37,7 +37,7 @@ enum class PanelId {
 enum class PanelArea {
     Column,
     ColumnOrAside, ///< in a wide window, a pane at the right edge
-    ColumnOrSide, ///< beside the timeline while a lesson replaces the column
+    ColumnOrSide, ///< beside a picture during a lesson or a presentation
     Upper,
     Lower,
     LowerOrSide, ///< behind the timeline, or beside it while the stage is split
@@ -54,9 +54,6 @@ struct StagePanel
     bool offered = false; ///< true if the panel has a tab
     std::uint64_t raised = 0; ///< in each pane, the panel with the highest value is in front
 };
-
-/// Creates the button that maximises a picture, and restores it.
-QToolButton* makeMaximizeButton(const common::theme::Theme& theme, QWidget* parent);
 
 /// A row of tabs above one of several panels. The Stage decides which panels the pane has, and
 /// which is in front.
@@ -76,25 +73,27 @@ public:
     /// Moves these panels into the pane. `front` is one of them, or nullptr.
     void setPanels(const std::vector<const StagePanel*>& panels, const StagePanel* front);
     void showTabs(bool shown);
-    /// Hides the tabs and the tools until the next setPanels().
-    void hideHead() { m_head->hide(); }
+    /// A presented pane has neither tabs nor a border.
+    void setPresented(bool presented);
+    void setMaximized(bool maximized);
     /// Updates the tab's title for one of the pane's panels.
     void updateTabTitle(const StagePanel& panel);
 
-    /// Adds a button at the end of the tab row, before the maximise button.
-    void addButton(QWidget& button);
-    /// Adds a row between the tabs and the panel.
-    void addBar(QWidget& bar);
+    /// Adds a widget at the end of the tab row, before the maximise button.
+    void addToHead(QWidget& widget);
+    /// The button is visible only while the mouse is in the pane, or the pane is maximised.
     [[nodiscard]] QToolButton& maximizeButton() const { return *m_maximize; }
 
 signals:
-    /// The user has chosen a tab.
+    /// The user has chosen a tab, or clicked the current tab again.
     void tabChosen(lightcone::window::PanelId id);
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    void updateHead();
     void listTabs(const std::vector<const StagePanel*>& panels, const StagePanel* front);
 
     const common::theme::Theme& m_theme;
@@ -107,6 +106,7 @@ private:
     QBoxLayout* m_column;
     std::vector<PanelId> m_listed; ///< in the order of m_tabs
     const QWidget* m_front = nullptr;
+    bool m_isPresented = false;
 };
 
 } // namespace lightcone::window

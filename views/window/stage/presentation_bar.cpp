@@ -3,31 +3,42 @@
 #include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/pages/lesson/style_property.h"
+#include "views/window/parts/branch_button.h"
+#include "views/window/parts/eliding_label.h"
 
-#include <QLabel>
 #include <QVBoxLayout>
 
 namespace lightcone::window {
 
 using common::theme::Space;
 
-PresentationBar::PresentationBar(const WindowContext& shared, QWidget* parent)
+namespace {
+
+constexpr double titleSize = 21; ///< as in window.qss
+
+} // namespace
+
+PresentationBar::PresentationBar(const WindowContext& shared, const ActionRegistry& actions,
+                                 QWidget* parent)
     : QWidget(parent)
     , m_shared(shared)
-    , m_sentence(new QLabel(this))
-    , m_remark(new QLabel(this))
+    , m_sentence(new ElidingLabel(this, 2))
+    , m_remark(new ElidingLabel(this))
 {
     m_sentence->setObjectName(QStringLiteral("presentedSentence"));
     m_remark->setObjectName(QStringLiteral("presentedRemark"));
-    for (auto* label : {m_sentence, m_remark}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    }
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(Space::wide, Space::tight, Space::medium, 0);
+    rows->setContentsMargins(Space::wide, Space::tight, Space::wide, 0);
     rows->setSpacing(0);
     rows->addWidget(m_sentence);
-    rows->addWidget(m_remark);
+    auto* second = new QHBoxLayout;
+    second->addWidget(m_remark, 1);
+    second->addWidget(new BranchButton(shared.run, actions, this));
+    rows->addLayout(second);
+    // A long sentence gets two lines of smaller type, in the same height.
+    pages::lesson::setStyleProperty(*m_sentence, "long", true);
+    m_sentence->setFixedHeight(m_sentence->sizeHint().height());
+    setFixedHeight(Space::tight + m_sentence->height() + m_remark->sizeHint().height());
 
     constexpr std::chrono::milliseconds interval(100);
     m_throttleTimer.setSingleShot(true);
@@ -46,7 +57,7 @@ PresentationBar::PresentationBar(const WindowContext& shared, QWidget* parent)
 
 void PresentationBar::showEvent(QShowEvent* /*event*/)
 {
-    m_throttleTimer.start();
+    refresh();
 }
 
 void PresentationBar::resizeEvent(QResizeEvent* /*event*/)
@@ -69,19 +80,22 @@ void PresentationBar::refresh()
         step = run.stepper().state().moment()->lastStep;
     } else if (isReadable) {
         const auto event = std::min(m_shared.cursor.event(), EventId(run.eventCount()));
-        step = session::latestHeadline({*run.trace(), nullptr, event, run.vocabulary()});
+        step = session::latestHeadline({*run.trace(),
+                                        playback.isPlaying() ? nullptr : run.states().get(), event,
+                                        run.vocabulary()});
     }
     if (step.title.empty()) {
         step.title = run.vocabulary().translate(run.trace()->about().card.title);
     }
-    const auto show = [](QLabel& label, const std::string& text) {
-        label.setAccessibleName(q(text));
-        label.setText(label.fontMetrics().elidedText(q(text), Qt::ElideRight, label.width()));
-    };
     pages::lesson::setStyleProperty(*m_remark, "tone",
                                     QString::fromLatin1(step.violation.empty() ? "" : "bad"));
-    show(*m_sentence, step.title);
-    show(*m_remark, step.violation.empty() ? step.openRound + step.alarmingStates : step.violation);
+    m_sentence->setText(q(step.title));
+    const QFontMetrics large(m_shared.theme.font(render::Typeface::UiBold, titleSize));
+    pages::lesson::setStyleProperty(*m_sentence, "long",
+                                    large.horizontalAdvance(m_sentence->text())
+                                        > width() - 2 * Space::wide);
+    m_remark->setText(
+        q(step.violation.empty() ? step.openRound + step.alarmingStates : step.violation));
 }
 
 } // namespace lightcone::window

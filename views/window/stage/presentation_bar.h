@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/window/commands/action_registry.h"
 #include "views/window/window_context.h"
 
 #include <QTimer>
@@ -15,7 +16,7 @@ class PresentationBar final : public QWidget
     Q_OBJECT
 
 public:
-    PresentationBar(const WindowContext& shared, QWidget* parent);
+    PresentationBar(const WindowContext& shared, const ActionRegistry& actions, QWidget* parent);
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace lightcone::window {
 namespace {
@@ -31,6 +32,7 @@ RateSlider::RateSlider(const WindowContext& shared, QWidget* parent)
     m_slider->setToolTip(m_slider->accessibleName());
     m_slider->setRange(0, static_cast<int>(sliderRates.size()) - 1);
     m_slider->setPageStep(2);
+    m_slider->setMinimumWidth(160);
     m_slider->setTracking(false);
     m_slider->setFocusPolicy(Qt::TabFocus);
     m_label->setProperty("kind", "muted");
@@ -41,7 +43,7 @@ RateSlider::RateSlider(const WindowContext& shared, QWidget* parent)
     m_label->setMinimumWidth(m_label->sizeHint().width());
 
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    row->setContentsMargins(10, 6, 10, 6); // as a menu entry
     row->addWidget(m_slider, 1);
     row->addWidget(m_label);
 
@@ -77,13 +79,19 @@ void RateSlider::refresh()
         m_load->update(*run.trace(), EventId(run.eventCount()));
         rate = m_load->rate();
     }
-    setVisible(rate.has_value());
+    m_slider->setEnabled(rate.has_value());
+    if (std::exchange(m_rate, rate) != rate) {
+        emit rateChanged();
+    }
     if (rate && rate != m_shownRate && !m_slider->isSliderDown()) {
         m_shownRate = rate;
         const QSignalBlocker quiet(m_slider);
         m_slider->setValue(
             static_cast<int>(std::ranges::lower_bound(sliderRates, *rate) - sliderRates.begin()));
         showRate(*rate);
+    } else if (!rate) {
+        m_shownRate.reset();
+        m_label->clear();
     }
 }
 

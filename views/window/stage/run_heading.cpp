@@ -2,44 +2,29 @@
 
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
-#include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
+#include "views/window/parts/branch_button.h"
+#include "views/window/parts/eliding_label.h"
 
 #include <QBoxLayout>
-#include <QLabel>
-#include <QMenu>
-#include <QToolButton>
 
 namespace lightcone::window {
 
 using common::run::EventFormatter;
 using common::theme::Space;
 
-RunHeading::RunHeading(common::run::RunView& run, QList<QAction*> commands, QWidget* parent)
+RunHeading::RunHeading(common::run::RunView& run, const ActionRegistry& actions, QWidget* parent)
     : QWidget(parent)
     , m_run(run)
-    , m_commands(std::move(commands))
-    , m_title(new QLabel(this))
-    , m_branch(new QToolButton(this))
-    , m_branches(new QMenu(this))
+    , m_title(new ElidingLabel(this))
 {
     m_title->setProperty("kind", "muted");
-    m_title->setTextFormat(Qt::PlainText);
-    m_title->setWordWrap(true);
-    m_title->setMinimumWidth(1);
-    m_branch->setProperty("link", true);
-    m_branch->setFocusPolicy(Qt::TabFocus);
-    m_branch->setToolTip(tr("Branches"));
-    m_branch->setAccessibleName(m_branch->toolTip());
-    m_branch->setPopupMode(QToolButton::InstantPopup);
-    m_branch->setMenu(m_branches);
-
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(Space::wide, Space::medium, Space::medium, 2);
     row->addWidget(m_title, 1);
-    row->addWidget(m_branch, 0, Qt::AlignTop);
+    row->addWidget(new BranchButton(run, actions, this));
+    setFixedHeight(Space::medium + m_title->sizeHint().height() + 2);
 
-    connect(m_branches, &QMenu::aboutToShow, this, &RunHeading::fillBranches);
     connect(&run, &common::run::RunView::opened, this, &RunHeading::refresh);
     connect(&run, &common::run::RunView::changed, this, &RunHeading::refresh);
     refresh();
@@ -62,34 +47,7 @@ QString RunHeading::title() const
 
 void RunHeading::refresh()
 {
-    constexpr int widestName = 110;
-    const bool open = m_run.isOpen() && m_run.trace();
-    m_title->setText(open ? title() : tr("No run is open"));
-    m_branch->setVisible(open);
-    if (open) {
-        const auto name =
-            fontMetrics().elidedText(q(m_run.snapshot().branch().name), Qt::ElideRight, widestName);
-        m_branch->setText(escapeMnemonics(name) + QStringLiteral(" ▾"));
-    }
-}
-
-void RunHeading::fillBranches()
-{
-    m_branches->clear();
-    const auto& snapshot = m_run.snapshot();
-    for (const auto& branch : snapshot.branches) {
-        const auto events = branch.unsimulated ? branch.unsimulated->events : branch.events;
-        auto* action = m_branches->addAction(tr("%1, %Ln events", nullptr, static_cast<int>(events))
-                                                 .arg(escapeMnemonics(q(branch.name))),
-                                             this, [this, id = branch.id] {
-                                                 m_run.session().switchTo(id);
-                                                 m_run.pollSoon();
-                                             });
-        action->setCheckable(true);
-        action->setChecked(branch.id == snapshot.current);
-    }
-    m_branches->addSeparator();
-    m_branches->addActions(m_commands);
+    m_title->setText(m_run.isOpen() && m_run.trace() ? title() : tr("No run is open"));
 }
 
 } // namespace lightcone::window

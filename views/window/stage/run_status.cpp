@@ -3,16 +3,16 @@
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
-#include "views/common/run/local_time.h"
 #include "views/common/theme/text.h"
 #include "views/pages/lesson/style_property.h"
+#include "views/window/parts/eliding_label.h"
 #include "views/window/parts/module_watch.h"
+#include "views/window/parts/request_outcome_label.h"
 #include "views/window/stage/injected_faults_button.h"
 
 #include <QBoxLayout>
 #include <QLabel>
 #include <QLocale>
-#include <QToolButton>
 
 #include <algorithm>
 
@@ -54,41 +54,35 @@ QString limitsOfFollowing(const session::FollowStatus& following)
 RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
     : QWidget(parent)
     , m_shared(shared)
-    , m_activity(new QLabel(this))
-    , m_toEnd(new QToolButton(this))
-    , m_position(new QLabel(this))
-    , m_origin(new QLabel(this))
-    , m_missing(new QLabel(this))
+    , m_activity(new ElidingLabel(this, 2))
+    , m_outcome(new RequestOutcomeLabel(shared.theme, shared.run, this))
+    , m_origin(new ElidingLabel(this, 2))
+    , m_missing(new ElidingLabel(this))
+    , m_injected(new InjectedFaultsButton(shared.run, this))
 {
     m_activity->setObjectName(QStringLiteral("activity"));
     m_missing->setObjectName(QStringLiteral("missing"));
-    for (auto* label : {m_activity, m_position, m_origin, m_missing}) {
+    for (auto* label : std::initializer_list<QLabel*>{m_activity, m_outcome, m_origin, m_missing}) {
         label->setProperty("kind", "small");
-        label->setTextFormat(Qt::PlainText);
-        // The position label does not wrap, because its text changes with each frame.
-        label->setWordWrap(label != m_position);
-        label->setMinimumWidth(1);
     }
-    m_toEnd->setObjectName(QStringLiteral("toEnd"));
-    m_toEnd->setText(tr("Go to end"));
-    m_toEnd->setProperty("link", true);
-    m_toEnd->setProperty("small", true);
-    m_toEnd->setFocusPolicy(Qt::TabFocus);
+    // A request's outcome takes the second line of the activity.
+    auto* twoLines = new QWidget(this);
+    auto* lines = new QVBoxLayout(twoLines);
+    lines->setContentsMargins(0, 0, 0, 0);
+    lines->setSpacing(0);
+    lines->addWidget(m_activity);
+    lines->addWidget(m_outcome);
+    twoLines->setFixedHeight(m_activity->sizeHint().height());
 
-    auto* first = new QHBoxLayout;
-    first->addWidget(m_activity, 1);
-    first->addWidget(m_toEnd, 0, Qt::AlignTop);
+    using common::theme::Space;
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setContentsMargins(Space::wide, 0, Space::wide, Space::tight);
     rows->setSpacing(1);
-    rows->addLayout(first);
-    for (auto* label : {m_position, m_origin, m_missing}) {
-        rows->addWidget(label);
-    }
-    rows->addWidget(new InjectedFaultsButton(shared.run, this), 0, Qt::AlignLeft);
+    rows->addWidget(twoLines);
+    rows->addWidget(m_origin);
+    rows->addWidget(m_missing);
+    rows->addWidget(m_injected, 0, Qt::AlignLeft);
 
-    connect(m_toEnd, &QToolButton::clicked, &shared.playback,
-            &common::run::PlaybackController::goToLatestEvent);
     connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunStatus::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunStatus::refresh);
     refresh();
@@ -99,6 +93,11 @@ void RunStatus::setOpening(bool opening)
 {
     m_opening = opening;
     refresh();
+}
+
+void RunStatus::trackRequest(const QString& request)
+{
+    m_outcome->trackRequest(request, m_shared.cursor.event());
 }
 
 void RunStatus::showModules()
@@ -114,24 +113,17 @@ void RunStatus::refresh()
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
     showActivity();
-    m_position->setVisible(open && !m_shared.playback.isManual());
-    m_toEnd->setVisible(open
-                        && (run.isBehindRealNodes()
-                            || (!m_shared.cursor.followsEnd() && !m_shared.playback.atEnd())));
+    if (auto policy = m_injected->sizePolicy();
+        policy.retainSizeWhenHidden() != run.showsRealNodes()) {
+        policy.setRetainSizeWhenHidden(run.showsRealNodes());
+        m_injected->setSizePolicy(policy);
+    }
     // A plain simulation needs no label for its origin. Real nodes need the warning that faults are
     // real, and their simulated forks need the note that faults are not.
     m_origin->setVisible(
         open && (run.showsRealNodes() || (run.abilities().grow && !run.abilities().repeat)));
-    if (!open) {
-        return;
-    }
-    m_position->setText(common::run::runAndLocalTimeText(*run.trace(), m_shared.cursor.instant())
-                        + QStringLiteral(" · ")
-                        + tr("event %1 of %2")
-                              .arg(EventFormatter::countText(m_shared.cursor.event().value),
-                                   EventFormatter::countText(run.eventCount())));
-    m_origin->setText(originText());
-    m_position->setToolTip(m_position->text() + u'\n' + m_origin->text());
+    m_origin->setText(open ? originText() : QString());
+    setToolTip(m_origin->text());
 }
 
 void RunStatus::showActivity()

@@ -5,12 +5,13 @@
 #include <QWidget>
 
 class QLabel;
-class QToolButton;
 
 namespace lightcone::window {
 
-/// The status lines below the playback controls: what the run is doing, where the cursor is, and
-/// whether faults affect anything real.
+class RequestOutcomeLabel;
+
+/// The foot of the column: what the run is doing, what became of the user's last request, and
+/// whether faults affect anything real. Its height depends only on the kind of run.
 class RunStatus final : public QWidget
 {
     Q_OBJECT
@@ -19,6 +20,8 @@ public:
     RunStatus(const WindowContext& shared, QWidget* parent);
 
     void setOpening(bool opening);
+    /// Shows the outcome of a request that is being sent at the cursor.
+    void trackRequest(const QString& request);
 
     /// Shows how many modules are not built yet.
     void showModules();
@@ -30,10 +33,10 @@ private:
 
     WindowContext m_shared;
     QLabel* m_activity;
-    QToolButton* m_toEnd;
-    QLabel* m_position;
+    RequestOutcomeLabel* m_outcome;
     QLabel* m_origin;
     QLabel* m_missing;
+    QWidget* m_injected;
     bool m_opening = false;
 };
 

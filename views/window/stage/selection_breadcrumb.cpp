@@ -25,21 +25,23 @@ SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme,
 {
     m_path->setObjectName(QStringLiteral("selectionPath"));
     m_path->setTextFormat(Qt::RichText);
-    m_path->setWordWrap(true);
-    m_path->setMinimumWidth(1);
+    m_path->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* button = new QToolButton(this);
     button->setObjectName(QStringLiteral("leaveSelection"));
     button->setText(tr("Back"));
     button->setToolTip(tr("Clears the selection (Esc)"));
     button->setProperty("link", true);
     button->setFocusPolicy(Qt::TabFocus);
+    button->setProperty("small", true);
     m_back = button;
 
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(common::theme::Space::wide, 0, common::theme::Space::medium, 0);
     row->setSpacing(0);
     row->addWidget(m_path, 1);
-    row->addWidget(button, 0, Qt::AlignTop);
+    row->addWidget(button);
+    ensurePolished();
+    setFixedHeight(fontMetrics().height() + 2);
 
     connect(button, &QToolButton::clicked, &back, &QAction::trigger);
     // The connection is queued, because activating a link replaces the text that contains it.
@@ -70,12 +72,9 @@ QString SelectionBreadcrumb::labelOf(common::run::Selection::Level level) const
         return time.isEmpty() ? tr("incident") : tr("incident at %1").arg(time);
     }
     case Level::Episode: {
-        constexpr int maxWidth = 220;
         render::Vocabulary vocabulary;
         common::run::EventFormatter::translateVocabulary(vocabulary, about.card.id);
-        return fontMetrics().elidedText(
-            q(formatEpisode(*selection.episode(), about, vocabulary).title), Qt::ElideRight,
-            maxWidth);
+        return q(formatEpisode(*selection.episode(), about, vocabulary).title);
     }
     case Level::Request:
         return q(analysis::requests::nameOf(selection.request()->request.id, about));
@@ -85,26 +84,49 @@ QString SelectionBreadcrumb::labelOf(common::run::Selection::Level level) const
     return tr("event %1").arg(common::run::EventFormatter::countText(m_run.cursor().event().value));
 }
 
+void SelectionBreadcrumb::resizeEvent(QResizeEvent* /*event*/)
+{
+    refresh();
+}
+
 void SelectionBreadcrumb::refresh()
 {
     const auto levels = m_run.selection().path();
+    // During manual stepping, the list of choices already shows the current step.
+    const bool isNeeded = !levels.empty()
+        && (levels.front() != common::run::Selection::Level::Step || !m_run.stepper().isActive());
+    m_back->setVisible(isNeeded);
+    m_path->setVisible(isNeeded);
+    if (levels.empty()) {
+        m_path->clear();
+        m_path->setAccessibleName(tr("Whole run"));
+        return;
+    }
+    QStringList labels{tr("Run")};
+    for (const auto level : levels) {
+        labels << labelOf(level);
+    }
+    const auto separator = QStringLiteral(" › ");
+    m_path->setAccessibleName(labels.join(separator));
+    m_path->setToolTip(plainTooltip(m_path->accessibleName()));
+
+    const auto margins = layout()->contentsMargins();
+    const int room = width() - margins.left() - margins.right() - m_back->sizeHint().width();
+    const QFontMetrics metrics(
+        m_theme.font(render::Typeface::UiBold, common::theme::FontSize::body));
+    const auto excess = [&] { return metrics.horizontalAdvance(labels.join(separator)) - room; };
+    for (qsizetype depth = 1; depth < labels.size() && excess() > 0; ++depth) {
+        const auto elided = metrics.elidedText(labels[depth], Qt::ElideRight,
+                                               metrics.horizontalAdvance(labels[depth]) - excess());
+        labels[depth] = elided.isEmpty() ? QStringLiteral("…") : elided;
+    }
     QString html;
-    auto label = !m_run.trace() ? QString() : levels.empty() ? tr("Whole run") : tr("Run");
-    for (std::size_t depth = 0; depth < levels.size(); ++depth) {
+    for (qsizetype depth = 0; depth + 1 < labels.size(); ++depth) {
         html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
                     .arg(QString::number(depth), m_theme.colorOf(render::ColorRole::Calm).name(),
-                         label);
-        label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
+                         labels[depth].toHtmlEscaped());
     }
-    m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));
-    // During manual stepping, the list of choices already shows the current step.
-    const bool isOnlyStep = levels.empty() || levels.front() == common::run::Selection::Level::Step;
-    const bool isNeeded = !isOnlyStep || !m_run.stepper().isActive();
-    auto policy = m_back->sizePolicy();
-    policy.setRetainSizeWhenHidden(isNeeded);
-    m_back->setSizePolicy(policy);
-    m_back->setVisible(isNeeded && !levels.empty());
-    m_path->setVisible(isNeeded);
+    m_path->setText(html + QStringLiteral("<b>%1</b>").arg(labels.last().toHtmlEscaped()));
 }
 
 } // namespace lightcone::window

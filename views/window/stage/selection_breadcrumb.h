@@ -9,7 +9,8 @@ class QLabel;
 
 namespace lightcone::window {
 
-/// The selection as a breadcrumb: "Run › incident at 3.0 s › c2#4 › step 812".
+/// The selection as a breadcrumb: "Run › incident at 3.0 s › c2#4 › step 812". It always takes
+/// one line, and shortens the outer levels first.
 class SelectionBreadcrumb final : public QWidget
 {
     Q_OBJECT
@@ -18,6 +19,9 @@ public:
     /// `back` is the action that leaves the innermost level.
     SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run, QAction& back,
                         QWidget* parent);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void refresh();

@@ -1,5 +1,6 @@
 #include "views/window/stage/stage.h"
 
+#include "views/window/stage/divider.h"
 #include "views/window/stage/overlay.h"
 
 #include <QBoxLayout>
@@ -7,7 +8,6 @@
 #include <QFrame>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QSplitter>
 #include <QToolButton>
 
 #include <algorithm>
@@ -18,35 +18,26 @@ using common::theme::Space;
 
 namespace {
 
-constexpr int narrowestColumn = 260;
-constexpr int usualAside = 380;
-constexpr int choicesAside = 310;
-constexpr int usualUpperShare = 46;
-constexpr int freeUpperShare = 36; ///< leaves half of a laptop's window for the message diagram
-constexpr int presentedUpperShare = 45;
-constexpr int usualSideShare = 42;
+constexpr QSize smallestBody(760, 400);
 constexpr int widestSaved = 4000;
 
-QSplitter* makeSplitter(Qt::Orientation orientation, int gap, QWidget* parent)
-{
-    auto* splitter = new QSplitter(orientation, parent);
-    splitter->setProperty("quiet", true);
-    splitter->setHandleWidth(gap);
-    splitter->setChildrenCollapsible(false);
-    return splitter;
-}
-
-QBoxLayout* fillWithRows(QWidget& widget, const QMargins& margins = {})
+QBoxLayout* fillWithRows(QWidget& widget)
 {
     auto* rows = new QVBoxLayout(&widget);
-    rows->setContentsMargins(margins);
+    rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(0);
     return rows;
 }
 
-int percentOf(int part, int whole)
+int shareInThousandths(int part, int whole)
 {
-    return std::clamp((100 * part + whole / 2) / std::max(whole, 1), 1, 99);
+    return std::clamp((1000 * part + whole / 2) / std::max(whole, 1), 1, 999);
+}
+
+int savedNumber(const QList<QByteArray>& words, qsizetype index, int maximum)
+{
+    const int value = words.value(index).toInt();
+    return value > 0 && value <= maximum ? value : 0;
 }
 
 } // namespace
@@ -57,48 +48,40 @@ Stage::Stage(const common::theme::Theme& theme, QWidget* parent)
 {
     build();
     connectPanes();
+    addDividers();
     connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
-}
-
-int Stage::columnWidthFor(int window)
-{
-    return std::clamp(330 + (window - 1280) * 90 / 640, 300, 560);
 }
 
 void Stage::build()
 {
-    m_columns = makeSplitter(Qt::Horizontal, Space::tight, this);
-    m_body = new QHBoxLayout;
-    m_body->addWidget(m_columns, 1);
-    fillWithRows(*this)->addLayout(m_body, 1);
+    // The body has no layout, because a layout would let the panels' contents move the panes.
+    m_body = new QWidget(this);
+    m_body->setMinimumSize(smallestBody);
+    fillWithRows(*this)->addWidget(m_body, 1);
 
     const auto makePane = [this](PaneSlot place, Pane::PaneStyle style, QWidget* parent) {
         return m_panes.at(static_cast<std::size_t>(place)) = new Pane(m_theme, style, parent);
     };
-    m_column = new QFrame(m_columns);
+    m_column = new QFrame(m_body);
     m_column->setProperty("kind", "column");
-    m_column->setMinimumWidth(narrowestColumn);
     fillWithRows(*m_column)->addWidget(makePane(PaneSlot::Column, Pane::PaneStyle::Plain, m_column),
                                        1);
+    pane(PaneSlot::Column).setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 
-    // The upper pane needs no margin of its own, because the topology and the board have theirs.
-    m_middle = new QWidget(m_columns);
-    auto* middle = fillWithRows(*m_middle, {0, Space::tight, Space::tight, Space::tight});
-    m_narrationBand = new QWidget(m_middle);
-    middle->addWidget(m_narrationBand);
-    m_rows = makeSplitter(Qt::Vertical, Space::tight, m_middle);
-    middle->addWidget(m_rows, 1);
+    m_pictures = new QWidget(m_body);
+    m_pictures->lower();
+    m_narrationBand = new QWidget(m_pictures);
+    m_rows = new QWidget(m_pictures);
     makePane(PaneSlot::Upper, Pane::PaneStyle::Picture, m_rows);
-    m_below = new QWidget(m_rows);
-    m_halves = makeSplitter(Qt::Horizontal, Space::small, m_below);
-    fillWithRows(*m_below, {Space::small, 0, Space::small, Space::small})->addWidget(m_halves);
-    makePane(PaneSlot::Lower, Pane::PaneStyle::Card, m_halves);
-    makePane(PaneSlot::Side, Pane::PaneStyle::Card, m_halves);
+    makePane(PaneSlot::Lower, Pane::PaneStyle::Card, m_rows);
+    makePane(PaneSlot::Side, Pane::PaneStyle::Card, m_rows);
+    makePane(PaneSlot::Aside, Pane::PaneStyle::Card, m_body);
 
-    m_aside = new QWidget(m_columns);
-    fillWithRows(*m_aside, {0, Space::medium, Space::medium, Space::medium})
-        ->addWidget(makePane(PaneSlot::Aside, Pane::PaneStyle::Card, m_aside));
-    m_columns->setStretchFactor(1, 1);
+    m_bar = new QFrame(m_body);
+    m_bar->setObjectName(QStringLiteral("bar"));
+    auto* row = new QHBoxLayout(m_bar);
+    row->setContentsMargins(Space::medium, 0, Space::wide, 0);
+    row->setSpacing(Space::tight);
 
     m_narration = &(new Overlay(m_theme, *m_narrationBand, Qt::TopEdge))->rows();
     m_banners = &(new Overlay(m_theme, *m_rows, Qt::BottomEdge))->rows();
@@ -107,17 +90,46 @@ void Stage::build()
 void Stage::connectPanes()
 {
     for (const auto place : paneSlots) {
-        connect(&pane(place), &Pane::tabChosen, this, &Stage::bringForward);
+        connect(&pane(place), &Pane::tabChosen, this, [this](PanelId id) {
+            m_hasOpenMessages = m_hasOpenMessages && id != PanelId::Timeline;
+            bringForward(id);
+        });
         connect(&pane(place).maximizeButton(), &QToolButton::clicked, this,
                 [this, place](bool fills) {
                     maximizePane(fills ? std::optional(place) : std::nullopt);
                 });
     }
-    for (const auto* splitter : {m_columns, m_rows, m_halves}) {
-        connect(splitter, &QSplitter::splitterMoved, this,
-                [this, splitter] { storeSizes(splitter); });
-    }
     QCoreApplication::instance()->installEventFilter(this);
+}
+
+void Stage::addDividers()
+{
+    const auto add = [this](const char* name, Qt::Orientation direction, int Dividers::* stored,
+                            FrameMode (Stage::*modeOf)() const, auto sizeAt) {
+        auto* divider = new Divider(m_theme, direction, m_body);
+        divider->setObjectName(name);
+        const auto store = [this, stored, modeOf](int size) {
+            dividersOf((this->*modeOf)()).*stored = size;
+            placeParts();
+        };
+        connect(divider, &Divider::dragged, this,
+                [store, sizeAt](int position) { store(std::max(sizeAt(position), 1)); });
+        connect(divider, &Divider::resetRequested, this, [store] { store(0); });
+        return divider;
+    };
+    constexpr int gap = FrameLayout::gap;
+    m_columnDivider = add("columnDivider", Qt::Horizontal, &Dividers::column, &Stage::modeOfWidths,
+                          [](int x) { return x; });
+    m_asideDivider = add("asideDivider", Qt::Horizontal, &Dividers::aside, &Stage::modeOfWidths,
+                         [this](int x) { return m_body->width() - x - gap; });
+    m_rowDivider = add("rowDivider", Qt::Vertical, &Dividers::upper, &Stage::mode, [this](int y) {
+        return shareInThousandths(y + gap - m_layout.rows.top(), m_layout.rows.height());
+    });
+    m_sideDivider =
+        add("sideDivider", Qt::Horizontal, &Dividers::side, &Stage::mode, [this](int x) {
+            const auto row = m_layout.lower | m_layout.side;
+            return shareInThousandths(row.right() + 1 - x - gap, row.width());
+        });
 }
 
 void Stage::add(const StagePanel& panel)
@@ -126,18 +138,23 @@ void Stage::add(const StagePanel& panel)
     arrange();
 }
 
-void Stage::setColumnWidgets(QWidget& head, QWidget& path, QWidget& foot)
+void Stage::setColumnWidgets(const QList<QWidget*>& above, const QList<QWidget*>& below)
 {
     auto* rows = static_cast<QBoxLayout*>(m_column->layout());
-    rows->insertWidget(0, &head);
-    rows->insertWidget(1, &path);
-    rows->addWidget(&foot);
-    m_columnControls = {&head, &path, &foot};
+    for (auto* widget : above) {
+        rows->insertWidget(rows->indexOf(&pane(PaneSlot::Column)), widget);
+    }
+    for (auto* widget : below) {
+        rows->addWidget(widget);
+    }
 }
 
 void Stage::setLessonColumn(QWidget& column)
 {
-    m_body->insertWidget(0, &column);
+    m_lessonColumn = &column;
+    column.setParent(m_body);
+    column.stackUnder(m_columnDivider);
+    column.hide();
 }
 
 void Stage::addHeader(QWidget& header)
@@ -152,16 +169,28 @@ void Stage::setPresentationBar(QWidget& bar)
     bar.hide();
 }
 
-void Stage::addFooter(QWidget& footer)
+void Stage::setFooter(QWidget& footer)
 {
-    m_middle->layout()->addWidget(&footer);
+    m_footer = &footer;
+    footer.setParent(m_pictures);
 }
 
-void Stage::addFilter(QWidget& button, QWidget& bar)
+void Stage::setScrubber(QWidget& scrubber)
 {
-    auto& lower = pane(PaneSlot::Lower);
-    lower.addButton(button);
-    lower.addBar(bar);
+    static_cast<QBoxLayout*>(m_bar->layout())->addWidget(&scrubber, 1);
+}
+
+void Stage::setBarEnds(QWidget& transport, QWidget& clock)
+{
+    m_transport = &transport;
+    auto* row = static_cast<QBoxLayout*>(m_bar->layout());
+    row->insertWidget(0, &transport);
+    row->addWidget(&clock);
+}
+
+void Stage::addFilter(QWidget& bar)
+{
+    pane(PaneSlot::Lower).addToHead(bar);
 }
 
 const StagePanel& Stage::panel(PanelId id) const
@@ -193,7 +222,9 @@ Stage::PaneSlot Stage::paneSlotOf(PanelId id) const
     case PanelArea::ColumnOrAside:
         return m_wide ? PaneSlot::Aside : PaneSlot::Column;
     case PanelArea::ColumnOrSide:
-        return !m_lesson ? PaneSlot::Column : m_choicesAside ? PaneSlot::Aside : PaneSlot::Side;
+        return m_presenting || (m_lesson && m_choicesAside) ? PaneSlot::Aside
+            : m_lesson                                      ? PaneSlot::Side
+                                                            : PaneSlot::Column;
     case PanelArea::Upper:
         return PaneSlot::Upper;
     case PanelArea::Lower:
@@ -222,24 +253,26 @@ const StagePanel* Stage::frontOf(PaneSlot place) const
 
 bool Stage::isPaneVisible(PaneSlot place) const
 {
-    const bool upper = !m_lesson || m_lessonUpper;
-    if (m_presenting && !m_maximized) {
-        return place == PaneSlot::Upper ? upper
-            : place == PaneSlot::Lower
-            ? !m_lesson || m_lessonLower
-            : panel(PanelId::Stepping).offered && place == paneSlotOf(PanelId::Stepping);
-    }
     if (m_maximized) {
         return place == *m_maximized;
     }
-    const bool lower = !m_lesson || m_lessonLower || !isInFront(PanelId::Timeline)
-        || frontOf(PaneSlot::Side) != nullptr;
-    if ((place == PaneSlot::Upper && !upper) || (place == PaneSlot::Lower && !lower)) {
+    if (frontOf(place) == nullptr) {
         return false;
     }
-    return frontOf(place) != nullptr
-        && !(m_lesson
-             && (place == PaneSlot::Column || (place == PaneSlot::Aside && !m_choicesAside)));
+    switch (place) {
+    case PaneSlot::Column:
+        return !m_lesson;
+    case PaneSlot::Upper:
+        return m_lesson ? m_lessonPictures.hasUpper : m_hasCluster || !isInFront(PanelId::Cluster);
+    case PaneSlot::Lower:
+        return !m_lesson || m_lessonPictures.hasLower || !isInFront(PanelId::Timeline)
+            || frontOf(PaneSlot::Side) != nullptr;
+    case PaneSlot::Aside:
+        return !m_lesson || m_presenting || m_choicesAside;
+    case PaneSlot::Side:
+        break;
+    }
+    return true;
 }
 
 bool Stage::isInFront(PanelId id) const
@@ -252,11 +285,61 @@ bool Stage::isShown(PanelId id) const
     return isInFront(id) && isPaneVisible(paneSlotOf(id));
 }
 
+FrameMode Stage::modeOfWidths() const
+{
+    if (m_presenting && isStepping() && !m_maximized) {
+        return FrameMode::PresentedStepping;
+    }
+    return m_lesson    ? FrameMode::Lesson
+        : m_presenting ? FrameMode::Presenting
+        : isStepping() ? FrameMode::Stepping
+                       : FrameMode::Playing;
+}
+
+FrameMode Stage::mode() const
+{
+    const bool reads =
+        m_hasOpenMessages || !isInFront(PanelId::Timeline) || frontOf(PaneSlot::Side) != nullptr;
+    return reads && !m_lesson && !m_presenting ? FrameMode::Reading : modeOfWidths();
+}
+
+Dividers& Stage::dividersOf(FrameMode mode)
+{
+    return m_dividers.at(static_cast<std::size_t>(mode));
+}
+
+const Dividers& Stage::dividersOf(FrameMode mode) const
+{
+    return m_dividers.at(static_cast<std::size_t>(mode));
+}
+
+double Stage::nodesShare() const
+{
+    return dividersOf(modeOfWidths()).nodes / 1000.0;
+}
+
+void Stage::storeNodesShare(double share)
+{
+    dividersOf(modeOfWidths()).nodes = qRound(share * 1000);
+}
+
+bool Stage::showsBar() const
+{
+    return m_lesson ? m_lessonPictures.hasBar && !m_presenting : !m_presenting || !isStepping();
+}
+
 void Stage::arrange()
 {
     if (m_maximized && frontOf(*m_maximized) == nullptr) {
         m_maximized.reset();
     }
+    if (m_presentationBar != nullptr) {
+        m_presentationBar->setVisible(showsPresentationBar());
+    }
+    if (m_transport != nullptr) {
+        m_transport->setVisible(!m_lesson);
+    }
+    placeParts();
     for (const auto place : paneSlots) {
         std::vector<const StagePanel*> held;
         for (const auto& each : m_panels) {
@@ -265,80 +348,70 @@ void Stage::arrange()
             }
         }
         pane(place).setPanels(held, frontOf(place));
-        pane(place).maximizeButton().setChecked(m_maximized == place);
-        if (m_presenting) {
-            pane(place).hideHead();
-        }
-    }
-    for (auto* each : m_columnControls) {
-        each->setVisible(!m_presenting);
-    }
-    if (m_presentationBar != nullptr) {
-        m_presentationBar->setVisible(showsPresentationBar());
+        pane(place).setMaximized(m_maximized == place);
+        pane(place).setPresented(m_presenting);
     }
     pane(PaneSlot::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
-    const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
-    m_narrationBand->setFixedHeight(m_narrated && !m_lesson ? twoLines : 0);
-
-    const bool below = isPaneVisible(PaneSlot::Lower) || isPaneVisible(PaneSlot::Side);
-    const std::array<std::pair<QWidget*, bool>, 7> parts{
-        {{m_column, isPaneVisible(PaneSlot::Column)},
-         {m_aside, isPaneVisible(PaneSlot::Aside)},
-         {&pane(PaneSlot::Upper), isPaneVisible(PaneSlot::Upper)},
-         {&pane(PaneSlot::Lower), isPaneVisible(PaneSlot::Lower)},
-         {&pane(PaneSlot::Side), isPaneVisible(PaneSlot::Side)},
-         {m_below, below},
-         {m_middle, below || isPaneVisible(PaneSlot::Upper)}}};
-    // Hide parts before showing others, so that their space is free.
-    for (const bool shown : {false, true}) {
-        for (const auto& [part, requested] : parts) {
-            if (requested == shown) {
-                part->setVisible(shown);
-            }
-        }
-    }
-    applySizes();
     emit arranged();
 }
 
-/// Sets the sizes of the splitters, which scale them to the available space.
-void Stage::applySizes()
+FrameParts Stage::frameParts() const
 {
-    const auto chosen = [](int size, int usual) { return size > 0 ? size : usual; };
-    const int column = m_presenting ? narrowestColumn + Space::section
-                                    : chosen(m_sizes.column, columnWidthFor(width()));
-    const int aside = m_lesson && !m_wide ? choicesAside : chosen(m_sizes.aside, usualAside);
-    const int beside = (isPaneVisible(PaneSlot::Column) ? column + Space::tight : 0)
-        + (isPaneVisible(PaneSlot::Aside) ? aside + Space::tight : 0);
-    m_columns->setSizes(
-        {column, std::max((m_lesson ? width() - columnWidthFor(width()) : width()) - beside, 1),
-         aside});
-
-    // Scale the percentages above any minimum size, which would otherwise distort the proportions.
-    constexpr int scale = 100;
-    // The fault strip replaces two rows of the overview, so the lower pane can be smaller.
-    // Messages, lists and charts still need their full height.
-    const int forStrip = showsStrip() && !m_showsMessages && isInFront(PanelId::Timeline) ? 6 : 0;
-    const int usual = m_lesson ? usualUpperShare : freeUpperShare;
-    const int upper = m_presenting
-        ? presentedUpperShare
-        : chosen(m_sizes.upper, chosen(m_suggestedShare, usual) + forStrip);
-    m_rows->setSizes({upper * scale, (100 - upper) * scale});
-    const int side = chosen(m_sizes.side, usualSideShare);
-    m_halves->setSizes({(100 - side) * scale, side * scale});
+    const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
+    const bool hasBand = m_narrated && !m_lesson && !m_presenting;
+    return {.mode = mode(),
+            .hasColumn = m_lesson || isPaneVisible(PaneSlot::Column),
+            .hasWideColumn = m_lesson || isStepping(),
+            .hasUpper = isPaneVisible(PaneSlot::Upper),
+            .hasLower = isPaneVisible(PaneSlot::Lower),
+            .hasSide = isPaneVisible(PaneSlot::Side),
+            .hasAside = isPaneVisible(PaneSlot::Aside),
+            .hasBar = showsBar(),
+            .bandHeight = hasBand ? twoLines + Space::tight : 0,
+            .footerHeight = m_lessonPictures.footerHeight};
 }
 
-void Stage::storeSizes(const QSplitter* moved)
+void Stage::placeParts()
 {
-    const auto sizes = moved->sizes();
-    if (moved == m_rows) {
-        m_sizes.upper = percentOf(sizes[0], sizes[0] + sizes[1]);
-    } else if (moved == m_halves) {
-        m_sizes.side = percentOf(sizes[1], sizes[0] + sizes[1]);
-    } else {
-        m_sizes.column = sizes[0] > 0 ? sizes[0] : m_sizes.column;
-        m_sizes.aside = sizes[2] > 0 ? sizes[2] : m_sizes.aside;
-    }
+    auto dividers = dividersOf(modeOfWidths());
+    dividers.upper = dividersOf(mode()).upper;
+    dividers.side = dividersOf(mode()).side;
+    const auto parts = frameParts();
+    m_layout = layOutFrame(m_body->size().expandedTo(smallestBody), parts, dividers);
+    const auto& to = m_layout;
+    const auto place = [this](QWidget* part, const QRect& rect, bool isShown = true) {
+        if (part == nullptr) {
+            return;
+        }
+        isShown = isShown && !rect.isEmpty();
+        if (isShown) {
+            part->setGeometry({part->parentWidget()->mapFrom(m_body, rect.topLeft()), rect.size()});
+        }
+        part->setVisible(isShown);
+    };
+    place(m_column, to.column, !m_lesson);
+    place(m_lessonColumn, to.column, m_lesson);
+    place(m_pictures, to.pictures);
+    m_narrationBand->setGeometry(0, Space::tight, to.band.width(), to.band.height());
+    place(m_rows, to.rows);
+    place(&pane(PaneSlot::Upper), to.upper, parts.hasUpper);
+    place(&pane(PaneSlot::Lower), to.lower);
+    place(&pane(PaneSlot::Side), to.side);
+    place(m_footer, to.footer);
+    place(&pane(PaneSlot::Aside), to.aside);
+    place(m_bar, to.bar);
+
+    constexpr int gap = FrameLayout::gap;
+    const auto leftOf = [](const QRect& rect) {
+        return QRect(rect.left() - gap, rect.top(), gap, rect.height());
+    };
+    const auto lowerRow = to.lower | to.side;
+    place(m_columnDivider, {to.column.right() + 1, to.column.top(), gap, to.column.height()},
+          parts.hasColumn);
+    place(m_asideDivider, leftOf(to.aside), parts.hasAside && !m_maximized);
+    place(m_rowDivider, {lowerRow.left(), lowerRow.top() - gap, lowerRow.width(), gap},
+          parts.hasUpper && (parts.hasLower || parts.hasSide));
+    place(m_sideDivider, leftOf(to.side), parts.hasLower && parts.hasSide);
 }
 
 void Stage::setTitle(PanelId id, const QString& title)
@@ -366,6 +439,7 @@ void Stage::reveal(PanelId id)
         m_maximized.reset();
     }
     at(id).offered = true;
+    m_hasCluster = m_hasCluster || id == PanelId::Cluster;
     bringForward(id);
 }
 
@@ -391,6 +465,19 @@ void Stage::revealBeside(PanelId id)
     m_maximized.reset();
     at(PanelId::Timeline).raised = ++m_raises;
     reveal(id);
+}
+
+void Stage::openMessages()
+{
+    m_hasOpenMessages = true;
+    reveal(PanelId::Timeline);
+}
+
+void Stage::closeMessages()
+{
+    if (std::exchange(m_hasOpenMessages, false)) {
+        arrange();
+    }
 }
 
 void Stage::bringForward(PanelId id)
@@ -425,7 +512,8 @@ void Stage::maximizePane(std::optional<PaneSlot> place)
 {
     m_maximized = place;
     arrange();
-    if (const auto* front = place ? frontOf(*place) : nullptr) {
+    const auto* front = place ? frontOf(*place) : nullptr;
+    if (front != nullptr && !front->content->isAncestorOf(window()->focusWidget())) {
         front->content->setFocus(); // so that Esc arrives here
     }
 }
@@ -455,11 +543,9 @@ void Stage::setNarrated(bool narrated)
     arrange();
 }
 
-void Stage::showPictures(bool upper, bool lower)
+void Stage::showPictures(const LessonPictures& pictures)
 {
-    if (upper != m_lessonUpper || lower != m_lessonLower) {
-        m_lessonUpper = upper;
-        m_lessonLower = lower;
+    if (std::exchange(m_lessonPictures, pictures) != pictures) {
         m_maximized.reset();
         arrange();
     }
@@ -479,16 +565,9 @@ void Stage::setPresenting(bool presenting)
     arrange();
 }
 
-void Stage::setShowsMessages(bool shows)
+void Stage::setHasCluster(bool hasCluster)
 {
-    if (std::exchange(m_showsMessages, shows) != shows) {
-        applySizes();
-    }
-}
-
-void Stage::setStripWanted(bool wanted)
-{
-    if (std::exchange(m_wantsStrip, wanted) != wanted) {
+    if (std::exchange(m_hasCluster, hasCluster) != hasCluster) {
         arrange();
     }
 }
@@ -496,7 +575,7 @@ void Stage::setStripWanted(bool wanted)
 void Stage::resetForRun()
 {
     m_splitForRun = false;
-    m_suggestedShare = 0;
+    m_hasOpenMessages = false;
     m_maximized.reset();
     const bool edits = isInFront(PanelId::Scenario);
     for (const auto id : {PanelId::Episodes, PanelId::Cluster, PanelId::Timeline}) {
@@ -509,32 +588,40 @@ void Stage::resetForRun()
     arrange();
 }
 
-void Stage::suggestUpperPercent(int percent)
-{
-    m_suggestedShare = percent;
-    applySizes();
-}
-
+/// The format is "SPLIT;MODE;MODE;…", and each mode has its five dividers, separated by commas.
 QByteArray Stage::saveState() const
 {
-    return QStringLiteral("%1 %2 %3 %4 %5")
-        .arg(m_sizes.column)
-        .arg(m_sizes.aside)
-        .arg(m_sizes.upper)
-        .arg(m_sizes.side)
-        .arg(m_split ? 1 : 0)
-        .toLatin1();
+    QByteArray saved = m_split ? "1" : "0";
+    for (const auto& each : m_dividers) {
+        saved += QStringLiteral(";%1,%2,%3,%4,%5")
+                     .arg(each.column)
+                     .arg(each.aside)
+                     .arg(each.upper)
+                     .arg(each.side)
+                     .arg(each.nodes)
+                     .toLatin1();
+    }
+    return saved;
 }
 
 void Stage::restoreState(const QByteArray& saved)
 {
-    const auto words = saved.split(' ');
-    const auto number = [&words](qsizetype index, int maximum) {
-        const int value = words.value(index).toInt();
-        return value > 0 && value <= maximum ? value : 0;
-    };
-    m_sizes = {number(0, widestSaved), number(1, widestSaved), number(2, 99), number(3, 99)};
-    m_split = number(4, 1) == 1;
+    const auto groups = saved.split(';');
+    m_split = savedNumber(groups, 0, 1) == 1;
+    for (qsizetype index = 1; auto& each : m_dividers) {
+        const auto words = groups.value(index++).split(',');
+        each = {savedNumber(words, 0, widestSaved), savedNumber(words, 1, widestSaved),
+                savedNumber(words, 2, 999), savedNumber(words, 3, 999), savedNumber(words, 4, 999)};
+    }
+    // Up to 0.8, the format was "COLUMN ASIDE UPPER SIDE SPLIT", with shares in percent. Those
+    // versions gave the lower pane most of the height, so their shares suit FrameMode::Reading.
+    if (const auto old = saved.split(' '); old.size() > 1) {
+        dividersOf(FrameMode::Playing) = {.column = savedNumber(old, 0, widestSaved),
+                                          .aside = savedNumber(old, 1, widestSaved)};
+        dividersOf(FrameMode::Reading) = {.upper = 10 * savedNumber(old, 2, 99),
+                                          .side = 10 * savedNumber(old, 3, 99)};
+        m_split = savedNumber(old, 4, 1) == 1;
+    }
     arrange();
 }
 
@@ -543,29 +630,26 @@ void Stage::restoreFrom(const Stage& old)
     for (auto& each : m_panels) {
         each.raised = old.panel(each.id).raised;
     }
-    at(PanelId::InFlight).offered = old.panel(PanelId::InFlight).offered;
+    for (const auto id : {PanelId::Checks, PanelId::InFlight}) {
+        at(id).offered = old.panel(id).offered;
+    }
+    m_hasOpenMessages = old.m_hasOpenMessages;
     m_raises = old.m_raises;
     m_splitForRun = old.m_splitForRun;
     restoreState(old.saveState());
 }
 
-void Stage::resizeEvent(QResizeEvent* event)
-{
-    QWidget::resizeEvent(event);
-    const auto before = std::pair(m_narrow, m_wide);
-    m_narrow = width() < narrowBelow;
-    m_wide = width() >= wideFrom;
-    if (before != std::pair(m_narrow, m_wide)) {
-        arrange();
-    } else {
-        applySizes();
-    }
-}
-
-/// Intercepts the mouse's back button. The pictures accept every mouse button, so the event would
-/// never propagate to the stage.
 bool Stage::eventFilter(QObject* watched, QEvent* event)
 {
+    if (watched == m_body && event->type() == QEvent::Resize) {
+        const auto before = std::pair(m_narrow, m_wide);
+        m_narrow = m_body->width() < narrowBelow;
+        m_wide = m_body->width() >= wideFrom;
+        before != std::pair(m_narrow, m_wide) ? arrange() : placeParts();
+        return false;
+    }
+    // Intercept the mouse's back button. The pictures accept every mouse button, so the event would
+    // never propagate to the stage.
     const bool isBack =
         (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonDblClick)
         && static_cast<QMouseEvent*>(event)->button() == Qt::BackButton
@@ -585,7 +669,7 @@ void Stage::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Escape && m_maximized) {
         maximizePane(std::nullopt);
-    } else if (event->key() == Qt::Key_Escape) {
+    } else if (event->key() == Qt::Key_Escape && !m_presenting) {
         emit backRequested();
     } else {
         QWidget::keyPressEvent(event);

@@ -1,16 +1,18 @@
 #pragma once
 
+#include "views/window/stage/frame_layout.h"
 #include "views/window/stage/pane.h"
 
 #include <array>
 #include <optional>
 
-class QSplitter;
-
 namespace lightcone::window {
 
-/// The window's layout for runs and lessons: a column, the nodes with their board, and below them
-/// the timeline and the lists. arrange() computes each panel's position from a few members.
+class Divider;
+
+/// The window's frame for runs and lessons: a column, the nodes with their board, the timeline and
+/// the lists, and the bar at the bottom. arrange() computes each panel's position from a few
+/// members, and never from a panel's content.
 class Stage final : public QWidget
 {
     Q_OBJECT
@@ -23,21 +25,22 @@ public:
 
     Stage(const common::theme::Theme& theme, QWidget* parent);
 
-    /// Returns the column's width for a window width: 330 pixels for 1280, and 420 for 1920.
-    static int columnWidthFor(int window);
-
     /// A panel that only some runs have starts with `offered` false; see setOffered().
     void add(const StagePanel& panel);
     /// Sets the widgets above and below the column's tabs.
-    void setColumnWidgets(QWidget& head, QWidget& path, QWidget& foot);
+    void setColumnWidgets(const QList<QWidget*>& above, const QList<QWidget*>& below);
     /// Sets the widget that replaces the column while a lesson is narrated.
     void setLessonColumn(QWidget& column);
     /// Adds a row across the whole stage.
     void addHeader(QWidget& header);
-    /// Adds a row below the pictures.
-    void addFooter(QWidget& footer);
+    /// Sets the row below a lesson's pictures.
+    void setFooter(QWidget& footer);
+    /// Sets the middle of the bar.
+    void setScrubber(QWidget& scrubber);
+    /// Sets the two ends of the bar. A lesson hides the transport, because it has its own.
+    void setBarEnds(QWidget& transport, QWidget& clock);
     /// All pictures, with their banners and footers.
-    [[nodiscard]] QWidget& pictures() const { return *m_middle; }
+    [[nodiscard]] QWidget& pictures() const { return *m_pictures; }
     /// Returns the layout for messages that float over the lower edge of the pictures, and so move
     /// nothing.
     [[nodiscard]] QBoxLayout& banners() const { return *m_banners; }
@@ -46,8 +49,8 @@ public:
     [[nodiscard]] QBoxLayout& narration() const { return *m_narration; }
     /// Sets whether the run needs the band for narration().
     void setNarrated(bool narrated);
-    /// Adds the filter's button and bar to the timeline's pane.
-    void addFilter(QWidget& button, QWidget& bar);
+    /// Adds *Find* to the tab row of the timeline's pane.
+    void addFilter(QWidget& bar);
 
     [[nodiscard]] const StagePanel& panel(PanelId id) const;
     [[nodiscard]] std::vector<PanelId> offeredPanels() const;
@@ -64,6 +67,10 @@ public:
     void focusPanel(PanelId id);
     /// Like reveal(), but shows the panel beside the timeline until another run opens.
     void revealBeside(PanelId id);
+    /// Reveals the timeline with most of the height, for the messages of an incident or a request.
+    void openMessages();
+    /// Gives the height back to the cluster.
+    void closeMessages();
     /// Brings a panel to the front of its pane, and changes nothing else.
     void bringForward(PanelId id);
     /// Moves a panel to the back of its pane, which uncovers the previous front panel.
@@ -79,31 +86,44 @@ public:
     /// Maximises the pane that has the keyboard focus, or shows all panes again.
     void toggleMaximized();
 
+    /// What a lesson's `stage` lines show.
+    struct LessonPictures
+    {
+        bool hasUpper = true; ///< the nodes or the board
+        bool hasLower = true; ///< the timeline
+        bool hasBar = true;
+        int footerHeight = 0;
+        friend bool operator==(const LessonPictures&, const LessonPictures&) = default;
+    };
+
     void setLesson(bool lesson);
-    /// Sets which panes a lesson shows: `upper` has the nodes and the board, and `lower` the
-    /// timeline.
-    void showPictures(bool upper, bool lower);
+    void showPictures(const LessonPictures& pictures);
     /// Sets whether a lesson shows the list of choices at full height, instead of beside the
     /// timeline.
     void setChoicesAside(bool aside);
     void setPresenting(bool presenting);
-    /// Sets the row that a presentation shows above the pictures of a free run.
+    [[nodiscard]] bool isPresenting() const { return m_presenting; }
+    /// Sets the row that a presentation shows above the pictures, unless a lesson's text is read.
     void setPresentationBar(QWidget& bar);
-    [[nodiscard]] bool showsPresentationBar() const { return m_presenting && !m_lesson; }
-    /// Sets whether the timeline shows messages, which need more height than the overview.
-    void setShowsMessages(bool shows);
-    void setStripWanted(bool wanted);
-    /// Whether the fault strip is shown. Lessons, presentations and a maximised pane hide it.
-    [[nodiscard]] bool showsStrip() const
+    [[nodiscard]] bool showsPresentationBar() const
     {
-        return m_wantsStrip && !m_lesson && !m_presenting && !m_maximized;
+        return m_presenting && (!m_lesson || isStepping());
     }
+    /// Whether the bar with the fault strip is shown. Only a lesson's stage and presented manual
+    /// stepping do without it.
+    [[nodiscard]] bool showsBar() const;
+    /// A run without a cluster gives the cluster's space to the timeline, until reveal() asks for
+    /// the cluster.
+    void setHasCluster(bool hasCluster);
+
+    [[nodiscard]] FrameMode mode() const;
+    /// Returns the part of the cluster's width that the user has given to the nodes in this mode,
+    /// or zero for the default.
+    [[nodiscard]] double nodesShare() const;
+    void storeNodesShare(double share);
 
     /// Brings the episodes and the timeline to the front after another run has opened.
     void resetForRun();
-    /// Sets the percentage of the height that this run's nodes get, unless the user has moved the
-    /// splitter.
-    void suggestUpperPercent(int percent);
 
     /// Returns the user's layout. restoreState() ignores data that it does not understand.
     [[nodiscard]] QByteArray saveState() const;
@@ -120,7 +140,6 @@ signals:
     void backRequested();
 
 protected:
-    void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
@@ -130,21 +149,17 @@ private:
     static constexpr std::array paneSlots{PaneSlot::Column, PaneSlot::Upper, PaneSlot::Lower,
                                           PaneSlot::Side, PaneSlot::Aside};
 
-    /// The sizes to which the user has dragged the splitters; zero for a splitter that was not
-    /// moved.
-    struct SplitterSizes
-    {
-        int column = 0; ///< pixels
-        int aside = 0; ///< pixels
-        int upper = 0; ///< percent of the height
-        int side = 0; ///< percent of the width below the nodes
-    };
-
     void build();
     void connectPanes();
+    void addDividers();
     void arrange();
-    void applySizes();
-    void storeSizes(const QSplitter* moved);
+    void placeParts();
+    [[nodiscard]] FrameParts frameParts() const;
+    [[nodiscard]] bool isStepping() const { return panel(PanelId::Stepping).offered; }
+    /// Returns mode(), but without FrameMode::Reading, which changes no width.
+    [[nodiscard]] FrameMode modeOfWidths() const;
+    [[nodiscard]] Dividers& dividersOf(FrameMode mode);
+    [[nodiscard]] const Dividers& dividersOf(FrameMode mode) const;
     void maximizePane(std::optional<PaneSlot> place);
     [[nodiscard]] StagePanel& at(PanelId id) { return m_panels.at(static_cast<std::size_t>(id)); }
     [[nodiscard]] Pane& pane(PaneSlot place) const;
@@ -155,36 +170,38 @@ private:
     const common::theme::Theme& m_theme;
     std::array<StagePanel, static_cast<std::size_t>(PanelId::Scenario) + 1> m_panels;
     std::array<Pane*, paneSlots.size()> m_panes{};
+    QWidget* m_body = nullptr; ///< everything below the headers
     QWidget* m_column = nullptr;
-    QWidget* m_middle = nullptr;
-    QWidget* m_below = nullptr;
-    QWidget* m_aside = nullptr;
-    QBoxLayout* m_body = nullptr;
+    QWidget* m_lessonColumn = nullptr;
+    QWidget* m_pictures = nullptr;
+    QWidget* m_rows = nullptr;
+    QWidget* m_footer = nullptr;
+    QWidget* m_bar = nullptr;
+    QWidget* m_transport = nullptr;
+    Divider* m_columnDivider = nullptr;
+    Divider* m_asideDivider = nullptr;
+    Divider* m_rowDivider = nullptr;
+    Divider* m_sideDivider = nullptr;
     QBoxLayout* m_banners = nullptr;
-    QSplitter* m_columns = nullptr;
-    QSplitter* m_rows = nullptr;
-    QSplitter* m_halves = nullptr; ///< splits the timeline from the pane beside it
     QBoxLayout* m_narration = nullptr;
     QWidget* m_narrationBand = nullptr;
     QWidget* m_presentationBar = nullptr;
-    std::vector<QWidget*> m_columnControls; ///< the widgets above and below the column's tabs
 
-    SplitterSizes m_sizes;
-    int m_suggestedShare = 0;
+    std::array<Dividers, static_cast<std::size_t>(FrameMode::PresentedStepping) + 1> m_dividers{};
+    FrameLayout m_layout;
+    LessonPictures m_lessonPictures;
     std::uint64_t m_raises = 0;
     std::optional<PaneSlot> m_maximized;
     bool m_split = false;
     bool m_splitForRun = false;
-    bool m_wantsStrip = false;
+    bool m_hasOpenMessages = false;
+    bool m_hasCluster = true;
     bool m_narrated = false;
     bool m_narrow = false;
     bool m_wide = false;
     bool m_lesson = false;
-    bool m_lessonUpper = true;
-    bool m_lessonLower = true;
     bool m_choicesAside = false;
     bool m_presenting = false;
-    bool m_showsMessages = true;
 };
 
 } // namespace lightcone::window

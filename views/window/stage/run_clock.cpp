@@ -1,0 +1,73 @@
+#include "views/window/stage/run_clock.h"
+
+#include "views/common/run/event_formatter.h"
+#include "views/common/run/local_time.h"
+#include "views/window/parts/eliding_label.h"
+
+#include <QHelpEvent>
+#include <QToolButton>
+#include <QToolTip>
+
+namespace lightcone::window {
+
+RunClock::RunClock(const WindowContext& shared, QWidget* parent)
+    : QWidget(parent)
+    , m_shared(shared)
+    , m_timeOfDay(new ElidingLabel(this))
+    , m_time(new ElidingLabel(this))
+    , m_toEnd(new QToolButton(this))
+{
+    // The rows have no layout, because the time changes with each frame.
+    constexpr QSize row(88, 18);
+    setFixedSize(row.width(), 3 * row.height());
+    m_timeOfDay->setGeometry({QPoint(0, 2), row});
+    m_time->setGeometry({QPoint(0, row.height()), row});
+    m_timeOfDay->setProperty("kind", "small");
+    m_time->setObjectName(QStringLiteral("clock"));
+    m_time->setProperty("kind", "muted");
+    m_time->setFont(shared.theme.font(render::Typeface::Data, common::theme::FontSize::body));
+    for (auto* label : {m_timeOfDay, m_time}) {
+        label->setAlignment(Qt::AlignRight);
+    }
+    m_toEnd->setObjectName(QStringLiteral("toEnd"));
+    m_toEnd->setText(tr("Go to end"));
+    m_toEnd->setProperty("link", true);
+    m_toEnd->setProperty("small", true);
+    m_toEnd->setFocusPolicy(Qt::TabFocus);
+    const int linkWidth = m_toEnd->sizeHint().width();
+    m_toEnd->setGeometry(row.width() - linkWidth, 2 * row.height(), linkWidth, row.height());
+
+    connect(m_toEnd, &QToolButton::clicked, &shared.playback,
+            &common::run::PlaybackController::goToLatestEvent);
+    connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunClock::refresh);
+    connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunClock::refresh);
+    refresh();
+}
+
+void RunClock::refresh()
+{
+    const auto& run = m_shared.run;
+    const bool open = run.isOpen() && run.trace();
+    const auto at = m_shared.cursor.instant();
+    m_time->setText(open ? common::run::runTimeText(*run.trace(), at) : QString());
+    m_timeOfDay->setText(open ? common::run::localTime(*run.trace(), at) : QString());
+    m_toEnd->setVisible(open
+                        && (run.isBehindRealNodes()
+                            || (!m_shared.cursor.followsEnd() && !m_shared.playback.atEnd())));
+}
+
+bool RunClock::event(QEvent* event)
+{
+    using common::run::EventFormatter;
+    if (event->type() != QEvent::ToolTip) {
+        return QWidget::event(event);
+    }
+    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
+                       tr("event %1 of %2")
+                           .arg(EventFormatter::countText(m_shared.cursor.event().value),
+                                EventFormatter::countText(m_shared.run.eventCount())),
+                       this);
+    return true;
+}
+
+} // namespace lightcone::window

@@ -135,19 +135,22 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::BranchButton</name>
+    <message numerus="yes">
+        <source>%1, %Ln events</source>
+        <translation>
+            <numerusform>%1, %Ln event</numerusform>
+            <numerusform>%1, %Ln events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::RunHeading</name>
     <message numerus="yes">
         <source>%1 · %n nodes · %2</source>
         <translation>
             <numerusform>%1 · %n node · %2</numerusform>
             <numerusform>%1 · %n nodes · %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln events</source>
-        <translation>
-            <numerusform>%1, %Ln event</numerusform>
-            <numerusform>%1, %Ln events</numerusform>
         </translation>
     </message>
 </context>

@@ -1134,13 +1134,6 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::FaultStripPanel</name>
-    <message>
-        <source>Faults and responses</source>
-        <translation>故障与响应</translation>
-    </message>
-</context>
-<context>
     <name>lightcone::window::FigureCommands</name>
     <message>
         <source>Include clients in the picture</source>
@@ -1840,40 +1833,20 @@
 <context>
     <name>lightcone::window::RunControls</name>
     <message>
-        <source>Traffic</source>
-        <translation>流量</translation>
+        <source>Lesson</source>
+        <translation>课程</translation>
     </message>
     <message>
-        <source>Repair all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
-        <source>Client request</source>
-        <translation>客户端请求</translation>
-    </message>
-    <message>
-        <source>Send</source>
-        <translation>发送</translation>
+        <source>Fastest</source>
+        <translation>最快</translation>
     </message>
     <message>
         <source>Speed</source>
         <translation>速度</translation>
     </message>
     <message>
-        <source>no requests</source>
-        <translation>没有请求</translation>
-    </message>
-    <message>
         <source>Real nodes run in real time; recorded events can be replayed at any speed</source>
         <translation>真实节点实时运行；已记录的事件可以按任意速度重放</translation>
-    </message>
-    <message>
-        <source>manual stepping</source>
-        <translation>手动单步</translation>
-    </message>
-    <message>
-        <source>Sends a client request to the cluster; to address one node, add: to n2</source>
-        <translation>向集群发送客户端请求；要指定节点，请加上：to n2</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -1882,14 +1855,6 @@
     <message>
         <source>Play</source>
         <translation>播放</translation>
-    </message>
-    <message>
-        <source>Send a request</source>
-        <translation>发送请求</translation>
-    </message>
-    <message>
-        <source>Sends “%1” from a free client. The arrow has other requests</source>
-        <translation>由空闲的客户端发送“%1”。点击箭头可选择其他请求</translation>
     </message>
 </context>
 <context>
@@ -2967,6 +2932,14 @@
 <context>
     <name>lightcone::panels::strip::FaultStrip</name>
     <message>
+        <source>Click to go to this time, or drag to select a time range.</source>
+        <translation>点击可转到此时刻，拖动可选择时间段。</translation>
+    </message>
+    <message>
+        <source>Drag to move through the run.</source>
+        <translation>拖动可在运行中前后移动。</translation>
+    </message>
+    <message>
         <source>Faults and responses of the whole run</source>
         <translation>整个运行的故障与响应</translation>
     </message>
@@ -3001,10 +2974,6 @@
     <message>
         <source>Enter to apply</source>
         <translation>按回车键应用</translation>
-    </message>
-    <message>
-        <source>Drag to select a time range.</source>
-        <translation>拖动可选择时间段。</translation>
     </message>
     <message>
         <source>Click to edit the fault, drag to move it, or drag an end to resize it.</source>
@@ -3599,11 +3568,81 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::RunHeading</name>
+    <name>lightcone::window::BranchButton</name>
+    <message numerus="yes">
+        <source>%1, %Ln events</source>
+        <translation>
+            <numerusform>%1，%Ln 个事件</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Branches</source>
         <translation>分支</translation>
     </message>
+</context>
+<context>
+    <name>lightcone::window::ClientControls</name>
+    <message>
+        <source>Lets the clients send requests</source>
+        <translation>让客户端持续发送请求</translation>
+    </message>
+    <message>
+        <source>Changes the rate, or stops the traffic</source>
+        <translation>调整速率或停止流量</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>Sends one request from a free client</source>
+        <translation>由空闲的客户端发送一个请求</translation>
+    </message>
+    <message>
+        <source>Stop the traffic</source>
+        <translation>停止流量</translation>
+    </message>
+    <message>
+        <source>Traffic %1/s</source>
+        <translation>流量 %1/秒</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RequestField</name>
+    <message>
+        <source>Sends a client request to the cluster; to address one node, add: to n2</source>
+        <translation>向集群发送客户端请求；要指定节点，请加上：to n2</translation>
+    </message>
+    <message>
+        <source>no requests</source>
+        <translation>没有请求</translation>
+    </message>
+    <message>
+        <source>Client request</source>
+        <translation>客户端请求</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RunClock</name>
+    <message>
+        <source>event %1 of %2</source>
+        <translation>事件 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Go to end</source>
+        <translation>转到末尾</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RunHeading</name>
     <message>
         <source>live</source>
         <translation>实时</translation>
@@ -3637,12 +3676,6 @@
     <message>
         <source>No run is open</source>
         <translation>没有打开的运行</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln events</source>
-        <translation>
-            <numerusform>%1，%Ln 个事件</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3715,16 +3748,8 @@
         <translation>故障作用于真实节点。状态很大：只绘制最前面的键和最新的日志条目</translation>
     </message>
     <message>
-        <source>Go to end</source>
-        <translation>转到末尾</translation>
-    </message>
-    <message>
         <source>Modules not built yet: %1</source>
         <translation>尚未构建的模块：%1</translation>
-    </message>
-    <message>
-        <source>event %1 of %2</source>
-        <translation>事件 %1 / %2</translation>
     </message>
     <message>
         <source>Opening…</source>

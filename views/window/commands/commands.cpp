@@ -78,8 +78,10 @@ void WindowCommands::addSourceCommands()
     connect(m_logs, &LogCommands::followingStarted, m_live, &LiveCommands::connected);
 
     auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, notice, m_window);
-    connect(programs, &ProgramCommands::verdictReady, this,
-            [&stage] { stage.bringForward(PanelId::Checks); });
+    connect(programs, &ProgramCommands::verdictReady, this, [&stage] {
+        stage.setOffered(PanelId::Checks, true);
+        stage.bringForward(PanelId::Checks);
+    });
     m_programPanels = new ProgramPanels(m_shared, m_actions, *programs, m_window, stage);
     m_start = new StartCommands(m_shared, m_actions, *m_files, m_window);
     connect(m_start, &StartCommands::challengeRequested, programs, &ProgramCommands::askChallenge);

@@ -91,11 +91,7 @@ Figure::Card OutlineFigures::cardOf(const Incident& incident) const
                       to](double width, const render::TextMeasure& measure) {
         const auto scale =
             overviewScale(index->trace().about(), {from, to, width}, options.vocabulary, measure);
-        auto strip = drawRunStrip(*index, scale, options, measure);
-        const double top = strip.faults.height;
-        strip.faults.height += strip.responses.height;
-        strip.faults.addDrawing(std::move(strip.responses), {0, top});
-        return std::move(strip.faults);
+        return drawRunStripFigure(*index, scale, options, measure);
     };
     return card;
 }

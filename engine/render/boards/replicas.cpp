@@ -1,3 +1,4 @@
+#include "engine/analysis/rounds/round.h"
 #include "engine/describe/generated_keys.h"
 #include "engine/render/boards/replica_contents.h"
 #include "engine/render/boards/replica_status.h"
@@ -500,9 +501,28 @@ private:
              static_cast<std::size_t>(disks) == all ? ColorRole::Good : ColorRole::Cursor);
     }
 
-    [[nodiscard]] std::optional<std::uint64_t> parameter(std::string_view meaning) const
+    /// Returns the kind of round that is named like the meaning "readQuorum" or "writeQuorum";
+    /// nullptr if the trace has no such rounds.
+    [[nodiscard]] const node::RoundCard* roundsOf(std::string_view meaning) const
     {
-        return numberIn(ValueFormatter(m_context.about, nullptr).find(m_context.path(meaning)));
+        if (m_context.trace == nullptr) {
+            return nullptr;
+        }
+        const auto kinds = analysis::rounds::roundCardsOf(m_context.trace->about());
+        const auto kind = std::ranges::find(kinds, meaning, &node::RoundCard::name);
+        return kind != kinds.end() ? *kind : nullptr;
+    }
+
+    /// Returns the quorum that the rounds have marked, or else the parameter.
+    [[nodiscard]] std::optional<std::uint64_t> quorumOf(std::string_view meaning) const
+    {
+        const auto* kind = roundsOf(meaning);
+        const auto round = kind != nullptr
+            ? analysis::rounds::firstRoundOf(*m_context.trace, *kind, m_context.state.event)
+            : std::nullopt;
+        return round
+            ? round->quorum
+            : numberIn(ValueFormatter(m_context.about, nullptr).find(m_context.path(meaning)));
     }
 
     /// Adds a caption for a read or write that still waits for a quorum of responses.
@@ -515,7 +535,7 @@ private:
             }
             const ValueFormatter operation(m_context.about, &pairs.back());
             const bool reads = operation.holds(m_context.path("reading"));
-            const auto needed = parameter(reads ? "readQuorum" : "writeQuorum");
+            const auto needed = quorumOf(reads ? "readQuorum" : "writeQuorum");
             if (needed && operation.holds(m_context.path("open"))) {
                 const auto answers = operation.formatPath(
                     m_context.path(reads ? "readAnswers" : "writeAnswers"), {});
@@ -540,10 +560,9 @@ private:
         if (m_hasComing) {
             parts.push_back(words.translate("dashed: received, not yet applied"));
         }
-        if (parameter("readQuorum") && parameter("writeQuorum")) {
-            parts.push_back(
-                words.translate(fmt::format("quorums: write {}, read {}", *parameter("writeQuorum"),
-                                            *parameter("readQuorum"))));
+        if (quorumOf("readQuorum") && quorumOf("writeQuorum")) {
+            parts.push_back(words.translate(fmt::format(
+                "quorums: write {}, read {}", *quorumOf("writeQuorum"), *quorumOf("readQuorum"))));
         }
         if (m_keys.empty()) {
             const bool known = std::ranges::all_of(

@@ -243,10 +243,11 @@ StepLabel DiagramBuilder::changeOf(EventId id, bool isLateReply) const
     if (m_capabilities.readsLines) {
         return labelOfLogLine(m_trace, id, m_vocabulary);
     }
-    const auto* changes = m_selection.logChanges;
     return labelOfStep(m_trace, id,
-                       {changes != nullptr ? changes->changesOf(id) : std::span<const LogChange>(),
-                        isBackground(id), isLateReply || !shows(id), m_roundSteps.contains(id)},
+                       {.isBackground = isBackground(id),
+                        .isLateReply = isLateReply || !shows(id),
+                        .isAtRound = m_roundSteps.contains(id),
+                        .changes = m_selection.logChanges},
                        m_vocabulary);
 }
 

@@ -97,10 +97,11 @@ INSTANTIATE_TEST_SUITE_P(
             "b=100\"\nrun 1ms\n"
             "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
             {"take 10 from a", "Prepare T1", "p1 and p2 agree", "T1: in doubt", "Commit T1"}},
-        TextbookCase{"compensation",
-                     "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
-                     "within 1s\nrun 2ms\n",
-                     {"seat done", "do room", "pay declined", "room compensated", "undo seat"}},
+        TextbookCase{
+            "compensation",
+            "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
+            "within 1s\nrun 2ms\n",
+            {"seat done", "requests room", "pay declined", "room compensated", "undo seat"}},
         TextbookCase{"quorum",
                      "cluster replication strategy=quorum nodes=3 n=3 r=2 w=2 seed=1 "
                      "antiEntropy=20s\nrun 1ms\n"

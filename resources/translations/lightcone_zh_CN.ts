@@ -994,6 +994,38 @@
         <source>▸ More exports (%1)</source>
         <translation>▸ 更多导出（%1）</translation>
     </message>
+    <message>
+        <source>no title</source>
+        <translation>无标题</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Messages and board</source>
+        <translation>消息和数据板</translation>
+    </message>
+    <message>
+        <source>Board only</source>
+        <translation>仅数据板</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>到</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::dialogs::exports::ExportOfferFactory</name>
@@ -1120,6 +1152,22 @@
     <message>
         <source>Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz or Mermaid. Lightcone can open the JSON file again.</source>
         <translation>每个事件，供脚本（json）、电子表格（csv）、Perfetto（chrome）、ShiViz 或 Mermaid 使用。Lightcone 可以再次打开 JSON 文件。</translation>
+    </message>
+    <message>
+        <source>Handout</source>
+        <translation>讲义</translation>
+    </message>
+    <message>
+        <source>The messages as a figure on white paper, ready to print.</source>
+        <translation>把消息画成白底插图，可直接打印。</translation>
+    </message>
+    <message>
+        <source>Choices</source>
+        <translation>选择</translation>
+    </message>
+    <message>
+        <source>Rounds</source>
+        <translation>轮次</translation>
     </message>
 </context>
 <context>

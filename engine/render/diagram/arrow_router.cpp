@@ -10,6 +10,9 @@ constexpr double stepClearance = 2.5; ///< between an arrow and a step that the 
 /// The minimum distance between a step and the point where a path crosses the step's lane.
 constexpr double gapMargin = stepClearance + 1;
 
+constexpr std::uint64_t comparisonsPerArrow = 6'000;
+constexpr std::uint64_t maxSavedComparisons = 3'000'000;
+
 Rect crossAt(Point centre)
 {
     constexpr double radius = 5;
@@ -69,7 +72,23 @@ bool lieOnOneLine(Point from, Point to, Point otherFrom, Point otherTo)
 ArrowRouter::ArrowRouter(const LaneGeometry& lanes)
     : m_lanes(lanes)
     , m_steps(lanes.count)
+    , m_comparisonLimit(maxSavedComparisons)
 {
+}
+
+void ArrowRouter::beginArrow()
+{
+    m_comparisonLimit =
+        std::min(m_comparisonLimit + comparisonsPerArrow, m_comparisons + maxSavedComparisons);
+}
+
+bool ArrowRouter::mayCompare() const
+{
+    if (isExhausted()) {
+        return false;
+    }
+    ++m_comparisons;
+    return true;
 }
 
 void ArrowRouter::addStep(std::size_t lane, const Rect& rect, bool isDot)
@@ -95,7 +114,8 @@ bool ArrowRouter::isOccupied(Point point) const
 {
     const auto area = crossAt(point);
     for (auto each = m_segments.rbegin();
-         each != m_segments.rend() && each->maxRight >= area.x - area.width; ++each) {
+         each != m_segments.rend() && each->maxRight >= area.x - area.width && mayCompare();
+         ++each) {
         if (crossesRect(each->from, each->to, each->isCross ? area.grown(4) : area)) {
             return true;
         }
@@ -115,18 +135,26 @@ bool ArrowRouter::overlaps(const ArrowPath& path) const
 bool ArrowRouter::passesStep(const Request& request, Point from, Point to) const
 {
     const auto [low, high] = std::minmax(request.fromLane, request.toLane);
-    for (auto lane = low; lane <= high; ++lane) {
+    for (auto lane = low; lane <= high && mayCompare(); ++lane) {
         const double reach = m_lanes.boxHeight / 2 + stepClearance;
         const double y = m_lanes.y(lane);
         if (std::max(from.y, to.y) < y - reach || std::min(from.y, to.y) > y + reach) {
             continue;
         }
+        // Only the part of the segment that is level with the lane's boxes can touch one.
+        const auto xAt = [&](double level) {
+            return std::lerp(from.x, to.x,
+                             std::clamp((level - from.y) / (to.y - from.y), 0.0, 1.0));
+        };
+        const bool isLevel = from.y == to.y;
+        const double left = isLevel ? from.x : std::min(xAt(y - reach), xAt(y + reach));
+        const double right = isLevel ? to.x : std::max(xAt(y - reach), xAt(y + reach));
         const auto& steps = m_steps[lane];
         auto each =
-            std::ranges::lower_bound(steps, from.x - stepClearance, {}, [](const StepShape& step) {
+            std::ranges::lower_bound(steps, left - stepClearance, {}, [](const StepShape& step) {
                 return step.rect.x + step.rect.width;
             });
-        for (; each != steps.end() && each->rect.x <= to.x + stepClearance; ++each) {
+        for (; each != steps.end() && each->rect.x <= right + stepClearance; ++each) {
             const bool isOwnStep = (lane == request.fromLane && each->rect.x <= request.from.x)
                 || (lane == request.toLane && each->rect.x >= request.to.x);
             const bool isOnOwnLane = lane == low || lane == high;
@@ -142,8 +170,11 @@ bool ArrowRouter::passesStep(const Request& request, Point from, Point to) const
 bool ArrowRouter::liesOnArrow(Point from, Point to) const
 {
     const auto [top, bottom] = std::minmax(from.y, to.y);
-    for (auto each = m_segments.rbegin(); each != m_segments.rend() && each->maxRight >= from.x - 2;
-         ++each) {
+    for (auto each = m_segments.rbegin();
+         each != m_segments.rend() && each->maxRight >= from.x - 2 && mayCompare(); ++each) {
+        if (!each->isCross && (each->to.x < from.x - 3 || each->from.x > to.x + 3)) {
+            continue;
+        }
         if (each->isCross ? crossesRect(from, to, crossAt(each->from))
                           : std::max(each->from.y, each->to.y) >= top - 2
                     && std::min(each->from.y, each->to.y) <= bottom + 2
@@ -206,7 +237,10 @@ std::optional<ArrowPath> ArrowRouter::pathThrough(const Request& request, std::s
     const auto distance = laneDistance(request);
 
     double early = request.from.x + 5;
-    ArrowPath path{request.from, {early, request.from.y + down * half}};
+    ArrowPath path{request.from};
+    if (request.from.y == m_lanes.y(request.fromLane)) {
+        path.push_back({early, request.from.y + down * half});
+    }
     for (std::size_t i = 1; i <= channel; ++i) {
         const double gap = nextGap(laneAt(i), early + slant);
         if (gap > early + 3 * slant) { // The arrows of a broadcast pass a wide box side by side.
@@ -261,7 +295,8 @@ ArrowPath ArrowRouter::loop(const Request& request) const
     const double rise = std::min(m_lanes.boxHeight / 2 + 2 * gapMargin, m_lanes.spacing / 2);
     ArrowPath path;
     for (const double shift : {0.0, 3.0, -3.0, 6.0, 9.0}) {
-        const double y = request.from.y + (request.fromLane == 0 ? 1 : -1) * (rise + shift);
+        const double y =
+            m_lanes.y(request.fromLane) + (request.fromLane == 0 ? 1 : -1) * (rise + shift);
         path = {request.from,
                 {request.from.x + 4, y},
                 {std::max(request.to.x - 6, request.from.x + 4), y},
@@ -295,6 +330,9 @@ std::optional<ArrowPath> ArrowRouter::bentPath(const Request& request) const
             auto cost = path.size();
             for (std::size_t k = 1; k < path.size(); ++k) {
                 cost += liesOnArrow(path[k - 1], path[k]) ? overlapCost : 0;
+            }
+            if (isExhausted()) { // This path has not been checked completely.
+                return best;
             }
             if (!best || cost < bestCost) {
                 best = std::move(path);

@@ -33,6 +33,11 @@ bool lieOnOneLine(Point from, Point to, Point otherFrom, Point otherTo);
 
 /// Finds paths for arrows that pass no step and lie on no other arrow. Steps stand only on the
 /// lanes, so the *channel* between two lanes is always free.
+///
+/// The search for a path compares it with all arrows that are in flight at the same time, and among
+/// hundreds of them no free path exists. So each arrow brings a fixed allowance of comparisons, and
+/// unused ones are saved up to a limit. The total work is thus proportional to the number of
+/// arrows.
 class ArrowRouter
 {
 public:
@@ -50,8 +55,18 @@ public:
     /// Returns whether a cross at this point would touch an arrow or another cross.
     [[nodiscard]] bool isOccupied(Point) const;
 
-    /// An arrow from a point on one lane. The point `to` is on `toLane`, or in the channel before
-    /// that lane.
+    /// Adds the allowance of one arrow. Call this before searching for the arrow's path.
+    void beginArrow();
+
+    /// Returns true if the allowance is used up. No obstacles are found until the next
+    /// beginArrow().
+    [[nodiscard]] bool isExhausted() const { return m_comparisons >= m_comparisonLimit; }
+
+    /// Returns how often a segment has been compared with a lane or with another segment.
+    [[nodiscard]] std::uint64_t comparisons() const { return m_comparisons; }
+
+    /// An arrow. The point `from` is on `fromLane`, or in the channel after that lane. The point
+    /// `to` is on `toLane`, or in the channel before that lane.
     struct Request
     {
         Point from{};
@@ -83,6 +98,8 @@ private:
         bool isCross = false; ///< if true, `from` and `to` are the cross's centre
     };
 
+    /// Counts a comparison. Returns false if the allowance is used up.
+    [[nodiscard]] bool mayCompare() const;
     [[nodiscard]] bool passesStep(const Request&, Point from, Point to) const;
     [[nodiscard]] bool liesOnArrow(Point from, Point to) const;
     [[nodiscard]] double nextGap(std::size_t lane, double x) const;
@@ -95,6 +112,8 @@ private:
     LaneGeometry m_lanes;
     std::vector<std::vector<StepShape>> m_steps; ///< by lane, from left to right
     std::vector<Segment> m_segments;
+    mutable std::uint64_t m_comparisons = 0;
+    std::uint64_t m_comparisonLimit;
 };
 
 } // namespace lightcone::render

@@ -1,6 +1,7 @@
 #include "engine/render/diagram/diagram_builder.h"
 
 #include "engine/render/diagram/diagram_builder_parts.h"
+#include "engine/render/diagram/diagram_emphasis.h"
 #include "engine/render/diagram/round_labels.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/timeline/timeline_frame.h"
@@ -56,6 +57,7 @@ MessageDiagram DiagramBuilder::build()
                   [this](const DiagramStep& step) { addExtraStep(step); });
     endOpenArrows();
     addRounds();
+    emphasizeConsequentialMessages(m_diagram);
     fadeAfterCursor();
     return std::move(m_diagram);
 }

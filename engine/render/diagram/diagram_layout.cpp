@@ -1,12 +1,16 @@
 #include "engine/render/diagram/diagram_layout.h"
 
+#include "engine/render/diagram/choice_chips.h"
+#include "engine/render/diagram/figure_spans.h"
+#include "engine/render/diagram/round_placer.h"
+#include "engine/render/diagram/row_breaks.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/timeline/timeline_frame.h"
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <map>
+#include <set>
 
 namespace lightcone::render {
 namespace {
@@ -16,7 +20,8 @@ constexpr double boxIconWidth = 16;
 constexpr double laneGap = 12; ///< between two steps on a lane; an arrow fits through
 constexpr double intervalMargin = 12;
 constexpr double minIntervalWidth = 44;
-constexpr double unbounded = std::numeric_limits<double>::max() / 4;
+constexpr double rowIndent = 8; ///< before the first step of a figure's row
+constexpr double cutArrowRun = 26; ///< from the last step of a row to the end of a cut arrow
 
 /// An arrow longer than this never pushes its target step to the right. A step's position then does
 /// not depend on events far outside the picture.
@@ -43,58 +48,141 @@ std::string fittedText(const StepText& text, double size, double width, const Te
 class DiagramPlacer
 {
 public:
+    /// `spans` is empty unless the diagram is a figure.
     DiagramPlacer(const MessageDiagram& diagram, const DiagramGeometry& geometry,
-                  const TextMeasure& measure)
+                  const FigureSpans& spans, const TextMeasure& measure)
         : m_diagram(diagram)
         , m_geometry(geometry)
         , m_lanes(geometry.lanes)
+        , m_spans(spans)
         , m_measure(measure)
         , m_router(geometry.lanes)
-        , m_laneRight(geometry.lanes.count, -unbounded)
-        , m_laneLeft(geometry.lanes.count, -unbounded)
-        , m_rowRounds(geometry.roundRows.count)
+        , m_rounds(diagram, geometry, spans.lastStepOfRound, leftOfEarlierSteps(), measure)
+        , m_laneRight(geometry.lanes.count, -unboundedX)
+        , m_laneLeft(geometry.lanes.count, -unboundedX)
     {
         m_layout.arrows.resize(diagram.arrows.size());
-        m_layout.rounds.resize(diagram.rounds.size());
         m_layout.intervals.resize(diagram.intervals.size());
         for (std::size_t i = 0; i < diagram.arrows.size(); ++i) {
             const auto& arrow = diagram.arrows[i];
+            const auto last = geometry.isFigure() ? spans.lastStepOfArrow[i] : std::nullopt;
+            if (last) {
+                m_uncutArrows.emplace(arrow.source.value_or(0), i);
+            }
             if (arrow.target) {
                 m_arrivals.emplace(*arrow.target, i);
-            } else if (arrow.end == ArrowEnd::Lost || arrow.end == ArrowEnd::LostAtReceiver) {
+            } else if (last) {
+                m_shortArrows.emplace(*last, i);
+            } else if (isLost(arrow.end) && !geometry.isFigure()) {
                 m_losses.emplace(arrow.hitTarget.last, i);
             }
         }
-        for (std::size_t i = 0; i < diagram.rounds.size(); ++i) {
-            if (const auto step = diagram.rounds[i].step) {
-                m_roundsOfSteps.emplace(*step, i);
-            } else {
-                placeRound(i, leftOfEarlierSteps());
-            }
+        if (geometry.isFigure()) {
+            beginRow(0, 0);
         }
     }
 
-    DiagramLayout place()
+    /// `rowBreaks` are the steps that begin a further row of a figure.
+    DiagramLayout place(std::span<const std::size_t> rowBreaks = {})
     {
         for (std::size_t i = 0; i < m_diagram.steps.size(); ++i) {
             catchUpTo(m_diagram.steps[i].event);
+            if (std::ranges::binary_search(rowBreaks, i)) {
+                breakRowBefore(i);
+            }
             placeStep(i);
         }
         catchUpTo(trace::newestEvent);
         m_layout.end = m_maxRight + 18;
-        m_layout.extent = m_layout.end;
-        placeChoices();
-        placeOpenArrows();
-        endRounds();
+        m_layout.extent = std::max(m_layout.end, m_topRowRight + 4);
+        m_layout.rounds = m_rounds.finish(m_layout.end);
+        // The window reserves a fixed width for a label, so that a new caption rarely moves it.
+        const double reserved = m_geometry.isFigure() ? 0 : m_geometry.roundRows.labelWidth();
+        for (const auto& round : m_layout.rounds) {
+            if (round.row) {
+                m_layout.extent =
+                    std::max(m_layout.extent, round.left + std::max(round.labelWidth, reserved));
+            }
+        }
+        if (m_geometry.isFigure()) {
+            m_layout.rows.back().right = m_layout.extent;
+        } else {
+            placeChoices();
+            placeOpenArrows();
+        }
+        m_layout.comparisons = m_router.comparisons();
         return std::move(m_layout);
     }
 
+    /// Returns the room that each step has taken, without what a break before it would cut.
+    [[nodiscard]] const std::vector<BreakCandidate>& stepExtents() const { return m_extents; }
+
 private:
-    /// Returns the x from which an arrow starts if it was sent before the first step. An exported
-    /// figure cannot scroll, so there the arrow enters at the left edge.
+    /// Returns the x from which an arrow starts if it was sent before the first step. A figure
+    /// cannot scroll, so there the arrow enters at the left edge.
     [[nodiscard]] double leftOfEarlierSteps() const
     {
-        return m_geometry.rowWidth > 0 ? 0 : DiagramLayout::farLeft;
+        return m_geometry.isFigure() ? 0 : DiagramLayout::farLeft;
+    }
+
+    void beginRow(std::size_t step, double left)
+    {
+        m_layout.rows.push_back({step, left, left});
+        m_minLeft = m_maxRight = left + rowIndent;
+    }
+
+    /// Ends a row of a figure. The arrows that are under way leave the row between two lanes, so
+    /// that they do not seem to arrive anywhere.
+    void breakRowBefore(std::size_t step)
+    {
+        auto& row = m_layout.rows.back();
+        if (m_layout.rows.size() > 1) {
+            row.cutArrows = m_layout.rows[m_layout.rows.size() - 2].cutArrows;
+            std::erase_if(row.cutArrows, [&](const CutArrow& cut) {
+                return *m_spans.lastStepOfArrow[cut.arrow] < step;
+            });
+        }
+        std::set<double> tracks;
+        for (const auto& cut : row.cutArrows) {
+            tracks.insert(cut.y);
+        }
+        row.right = std::max(m_maxRight + 18, m_topRowRight + 4);
+        for (const auto& extent : std::span(m_extents).subspan(row.firstStep)) {
+            row.right = std::max(row.right, extent.right + 2);
+        }
+        const double exit = m_maxRight + cutArrowRun;
+        for (; !m_uncutArrows.empty() && m_uncutArrows.begin()->first < step;
+             m_uncutArrows.erase(m_uncutArrows.begin())) {
+            const auto index = m_uncutArrows.begin()->second;
+            if (*m_spans.lastStepOfArrow[index] >= step) {
+                const auto& cut = row.cutArrows.emplace_back(cutOf(index, tracks));
+                row.right = std::max(row.right, route(index, {exit, cut.y}, 0, false) + 4);
+            }
+        }
+        const double nextLeft = row.right + 4 * PlacedRow::letterWidth;
+        for (const auto& cut : row.cutArrows) {
+            m_layout.arrows[cut.arrow].push_back({nextLeft, cut.y});
+        }
+        beginRow(step, nextLeft);
+    }
+
+    /// Chooses a height in the channel before the receiver's lane that is not yet among `tracks`.
+    CutArrow cutOf(std::size_t index, std::set<double>& tracks)
+    {
+        constexpr double letterHeight = 13;
+        const auto& arrow = m_diagram.arrows[index];
+        const bool isBelow = arrow.fromLane > arrow.toLane || arrow.toLane == 0;
+        const double middle = m_lanes.y(arrow.toLane) + (isBelow ? 0.5 : -0.5) * m_lanes.spacing;
+        const double room = (m_lanes.spacing - m_lanes.boxHeight) / 2 - 3;
+        const double shift = std::clamp(room, 0.0, letterHeight);
+        for (const double track : {0.0, -1.0, 1.0, -0.5, 0.5}) {
+            if (tracks.insert(middle + track * shift).second) {
+                const bool hasRoom = track == 0 || std::abs(track * shift) == letterHeight;
+                const char letter = hasRoom ? static_cast<char>('a' + m_letters++ % 26) : '\0';
+                return {index, middle + track * shift, letter};
+            }
+        }
+        return {index, middle};
     }
 
     /// Places the losses and intervals that precede the event.
@@ -102,7 +190,7 @@ private:
     {
         for (; !m_losses.empty() && m_losses.begin()->first < event;
              m_losses.erase(m_losses.begin())) {
-            placeLoss(m_losses.begin()->second);
+            placeShortArrow(m_losses.begin()->second);
         }
         for (; m_nextInterval < m_diagram.intervals.size(); ++m_nextInterval) {
             const auto& interval = m_diagram.intervals[m_nextInterval];
@@ -117,7 +205,7 @@ private:
             const double width = std::max(
                 minIntervalWidth, m_measure.width(interval.duration, Typeface::Ui, 10.5) + 6);
             if (!std::exchange(m_isInInterval, true)) {
-                placed.left = withinRow(m_maxRight + intervalMargin, width);
+                placed.left = m_maxRight + intervalMargin;
                 m_minLeft = placed.left + intervalMargin / 2;
             }
             if (interval.last >= event) {
@@ -127,27 +215,27 @@ private:
             m_maxRight = placed.right;
             m_minLeft = placed.right + intervalMargin / 2;
             m_isInInterval = false;
+            if (!m_extents.empty()) {
+                m_extents.back().right = std::max(m_extents.back().right, placed.right);
+            }
         }
     }
 
-    /// Returns `x` if an item of this width fits into the current row of a wrapped figure.
-    /// Otherwise returns the start of the next row.
-    [[nodiscard]] double withinRow(double x, double width) const
+    /// Returns the start of the arrow's part in the current row, with `head` as its end.
+    [[nodiscard]] ArrowRouter::Request requestOf(std::size_t index, Point head = {}) const
     {
-        const double row = m_geometry.rowWidth;
-        if (row <= 0) {
-            return x;
+        const auto& arrow = m_diagram.arrows[index];
+        if (const auto& earlierRows = m_layout.arrows[index]; !earlierRows.empty()) {
+            const auto nextLane = arrow.fromLane > arrow.toLane ? arrow.toLane + 1
+                : arrow.fromLane < arrow.toLane                 ? arrow.toLane - 1
+                                                                : arrow.toLane;
+            return {earlierRows.back(), nextLane, head, arrow.toLane};
         }
-        constexpr double margin = 26; // for the arrow that enters a row, or leaves it
-        const double start = std::floor(std::max(x, 0.0) / row) * row;
-        const bool fits = x + width + margin <= start + row || x <= start + margin;
-        return fits ? std::max(x, start > 0 ? start + margin : 0) : start + row + margin;
-    }
-
-    [[nodiscard]] Point tailOf(const DiagramArrow& arrow) const
-    {
-        return {arrow.source ? m_layout.steps[*arrow.source].right() : leftOfEarlierSteps(),
-                m_lanes.y(arrow.fromLane)};
+        return {{arrow.source ? m_layout.steps[*arrow.source].right() : leftOfEarlierSteps(),
+                 m_lanes.y(arrow.fromLane)},
+                arrow.fromLane,
+                head,
+                arrow.toLane};
     }
 
     void placeStep(std::size_t index)
@@ -157,18 +245,18 @@ private:
         const double factor = densityFactorOf(step.density);
         double x = m_layout.steps.empty() ? std::max(m_minLeft, 0.0) : m_minLeft + 6 * factor;
         if (step.lane) {
-            x = std::max(x, m_laneRight[*step.lane] + (placed.isDot ? laneGap * factor : laneGap));
-            x = afterRounds(index, x, placed.rect.width);
+            x = std::max({x, m_laneRight[*step.lane] + (placed.isDot ? laneGap * factor : laneGap),
+                          m_rounds.minRightOf(index) - placed.rect.width});
         } else {
-            x = std::max({x, m_maxRight + 6, m_topRowRight + laneGap});
+            x = std::max(x, m_topRowRight + laneGap);
         }
-        const auto [firstRound, endOfRounds] = m_roundsOfSteps.equal_range(index);
-        const double width =
-            placed.rect.width + (firstRound != endOfRounds ? m_geometry.roundRows.labelWidth() : 0);
+        // An arrow leaves at the right edge of its box, and must not seem to leave after a fault.
+        if (!m_layout.steps.empty()
+            && (!step.lane || step.hitTarget.kind == HitTarget::Kind::Fault)) {
+            x = std::max(x, m_maxRight + 6);
+        }
         if (const auto arrival = m_arrivals.find(index); arrival != m_arrivals.end()) {
-            x = placeArrival(arrival->second, x, width, factor);
-        } else {
-            x = withinRow(x, width);
+            x = placeArrival(arrival->second, x, step);
         }
         placed.rect.x = x;
         placed.rect.y += step.lane ? m_lanes.y(*step.lane) : DiagramGeometry::topRowHeight / 2;
@@ -185,103 +273,96 @@ private:
             m_topRowRight = placed.right();
             m_minLeft = m_maxRight = x + boxPadding + boxIconWidth;
         }
-        for (const auto& round : m_rowRounds) {
-            if (round && m_diagram.rounds[*round].end && m_diagram.rounds[*round].end <= step.event
-                && m_layout.rounds[*round].right == unbounded) {
-                m_layout.rounds[*round].right = x;
-            }
-        }
-        for (auto each = firstRound; each != endOfRounds; ++each) {
-            placeRound(each->second, placed.right());
-        }
+        const auto box = placed.rect;
         m_layout.steps.push_back(std::move(placed));
-    }
-
-    /// Returns the x of a step that may end a round. The step moves right until the round's label
-    /// fits into the round's bracket, so that the next round can use the same row.
-    [[nodiscard]] double afterRounds(std::size_t step, double x, double width) const
-    {
-        constexpr double minRoundWidth = RoundRows{.hasTwoLines = true}.labelWidth() + 8;
-        for (const auto& index : m_rowRounds) {
-            if (index && m_diagram.rounds[*index].isMarked
-                && m_diagram.rounds[*index].end == m_diagram.steps[step].event) {
-                x = std::max(x, m_layout.rounds[*index].left + minRoundWidth - width);
-            }
+        for (auto [each, end] = m_shortArrows.equal_range(index); each != end; ++each) {
+            placeShortArrow(each->second);
         }
-        return x;
+        m_extents.push_back({x, std::max(m_maxRight, m_rounds.addStep(index, box))});
     }
 
     /// Routes the arrow into a step, and returns the step's x. A short arrow stays straight if
     /// moving the step a little achieves that.
-    double placeArrival(std::size_t index, double x, double width, double factor)
+    double placeArrival(std::size_t index, double x, const DiagramStep& step)
     {
-        const auto& arrow = m_diagram.arrows[index];
-        const auto tail = tailOf(arrow);
-        const double y = m_lanes.y(arrow.toLane);
+        const double factor = densityFactorOf(step.density);
+        const auto tail = requestOf(index).from;
+        const double y = m_lanes.y(m_diagram.arrows[index].toLane);
         const double hop = std::min(28 + 0.1 * std::abs(y - tail.y), 54.0);
-        x = withinRow(std::max(x, tail.x + factor * m_geometry.spacingFactor * hop), width);
+        x = std::max(x, tail.x + factor * m_geometry.spacingFactor * hop);
         const bool mayPush = factor > 0.5 && x - tail.x < maxPushingLength;
-        return route(index, {x, y}, mayPush ? 42 : 0, width);
+        return route(index, {x, y}, mayPush ? 42 : 0, step.density != StepDensity::Background);
     }
 
-    /// Routes an arrow, and moves its head to the right of `head` if necessary. Returns the head's
-    /// x.
-    double route(std::size_t index, Point head, double maxPush, double width)
+    /// Returns a path for the arrow. Its head moves right by up to `maxPush` if that makes the
+    /// arrow straight. With `mayDetour`, the head moves further to avoid lying on another arrow.
+    [[nodiscard]] ArrowPath pathOf(std::size_t index, Point head, double maxPush,
+                                   bool mayDetour) const
     {
         constexpr double pushStep = 7;
-        const auto& arrow = m_diagram.arrows[index];
-        ArrowRouter::Request request{tailOf(arrow), arrow.fromLane, head, arrow.toLane};
-        std::optional<ArrowPath> path;
-        for (int i = 0; !path && i * pushStep <= maxPush; ++i) {
-            request.to.x = withinRow(head.x + i * pushStep, width);
+        auto request = requestOf(index, head);
+        for (int i = 0; i * pushStep <= maxPush; ++i) {
+            request.to.x = head.x + i * pushStep;
             if (m_router.isStraightFree(request)) {
-                path = {request.from, request.to};
+                return {request.from, request.to};
             }
         }
-        // An arrow can avoid overlapping other arrows only if its head is allowed to move right.
-        const bool mayMove = arrow.target
-            ? m_diagram.steps[*arrow.target].density != StepDensity::Background
-            : maxPush > 0;
-        const double maxDetour = mayMove ? maxPushingLength : 0;
         // To the right of all steps, every lane can be crossed, so the search can stop there.
         const double limit = m_maxRight + 12 * static_cast<double>(m_lanes.count + 1);
-        for (request.to.x = head.x; !path;
-             request.to.x = withinRow(request.to.x + 2 * pushStep, width)) {
-            path = m_router.bentPath(request);
-            if (path && request.to.x < head.x + maxDetour && m_router.overlaps(*path)) {
-                path.reset();
-                continue;
+        for (request.to.x = head.x;; request.to.x += 2 * pushStep) {
+            auto path = m_router.bentPath(request);
+            const bool mayRetry = mayDetour && request.to.x < head.x + maxPushingLength;
+            if (path && !(mayRetry && m_router.overlaps(*path))) {
+                return std::move(*path);
             }
-            if (!path && request.to.x > limit) {
-                path = {request.from, request.to};
+            if (!path && (request.to.x > limit || m_router.isExhausted())) {
+                return {request.from, m_router.isExhausted() ? head : request.to};
             }
         }
-        m_router.addPath(*path);
-        m_layout.arrows[index] = std::move(*path);
-        return m_layout.arrows[index].back().x;
     }
 
-    /// Places a lost message. Its arrow is short, and ends with a cross before the receiver's lane.
-    void placeLoss(std::size_t index)
+    /// Adds the arrow's part in the current row. Returns the x of its head.
+    double addPath(std::size_t index, const ArrowPath& path)
+    {
+        m_router.addPath(path);
+        auto& whole = m_layout.arrows[index];
+        whole.insert(whole.end(), path.begin() + (whole.empty() ? 0 : 1), path.end());
+        for (const auto round : m_diagram.arrows[index].rounds) {
+            m_rounds.addArrowHead(round, path.back().x);
+        }
+        return path.back().x;
+    }
+
+    double route(std::size_t index, Point head, double maxPush, bool mayDetour)
+    {
+        m_router.beginArrow();
+        return addPath(index, pathOf(index, head, maxPush, mayDetour));
+    }
+
+    /// Places a lost message, or in a figure any message that does not arrive. Its arrow ends
+    /// before the receiver's lane.
+    void placeShortArrow(std::size_t index)
     {
         const auto& arrow = m_diagram.arrows[index];
-        if (!arrow.source || arrow.fromLane == arrow.toLane) {
+        const bool isCut = !m_layout.arrows[index].empty();
+        if (!isCut && (!arrow.source || arrow.fromLane == arrow.toLane)) {
             return placeStub(index);
         }
-        const auto tail = tailOf(arrow);
+        const auto tail = requestOf(index).from;
         const double target = m_lanes.y(arrow.toLane);
         const double away = arrow.end == ArrowEnd::LostAtReceiver
             ? std::min(m_lanes.boxHeight / 2 + 7, m_lanes.spacing / 2)
             : m_lanes.spacing / 2;
-        const double y = target - std::copysign(away, target - tail.y);
+        const double y = isCut ? tail.y : target - std::copysign(away, target - tail.y);
         // Place the cross to the right of the crash or link cut that may have caused the loss.
-        const double cause =
-            arrow.end == ArrowEnd::LostAtReceiver ? m_laneLeft[arrow.toLane] : m_faultLeft;
-        Point cross{std::max(tail.x + 8 + 0.12 * std::abs(y - tail.y), cause + 22), y};
-        for (int i = 0; i < 8 && m_router.isOccupied(cross); ++i) {
-            cross.x += 7;
+        const double cause = arrow.end == ArrowEnd::LostAtReceiver ? m_laneLeft[arrow.toLane]
+            : arrow.end == ArrowEnd::Lost                          ? m_faultLeft
+                                                                   : -unboundedX;
+        Point head{std::max(tail.x + 8 + 0.12 * std::abs(y - tail.y), cause + 22), y};
+        for (int i = 0; i < 8 && m_router.isOccupied(head); ++i) {
+            head.x += 7;
         }
-        const double x = route(index, cross, 21, 0);
+        const double x = route(index, head, 21, true);
         m_router.addCross({x, y});
         const auto [low, high] = std::minmax(arrow.fromLane, arrow.toLane);
         for (auto lane = low + 1; lane < high; ++lane) {
@@ -299,108 +380,29 @@ private:
         if (!arrow.source) {
             return;
         }
-        const auto tail = tailOf(arrow);
+        const auto tail = requestOf(index).from;
         const double lanes = (m_lanes.y(arrow.toLane) - tail.y) / m_lanes.spacing;
         const double rise = std::min(m_lanes.spacing / 2, m_lanes.boxHeight / 2 + 12);
         const double run = 2 + 12 / std::max(1.0, std::abs(lanes));
         m_layout.arrows[index] = {tail, {tail.x + run, tail.y + std::copysign(rise, lanes)}};
     }
 
-    void placeRound(std::size_t index, double left)
-    {
-        auto& placed = m_layout.rounds[index];
-        placed = {std::nullopt, left, unbounded, unbounded};
-        const double labelWidth = m_geometry.roundRows.labelWidth();
-        // Prefer a row whose last round has ended. Otherwise take the row with the oldest round.
-        std::optional<std::size_t> best;
-        double bestLeft = unbounded;
-        for (std::size_t row = 0; row < m_rowRounds.size(); ++row) {
-            const auto* before = m_rowRounds[row] ? &m_layout.rounds[*m_rowRounds[row]] : nullptr;
-            if (before != nullptr && before->left + labelWidth > left) {
-                continue;
-            }
-            const bool isOver = before == nullptr || before->right <= left
-                || !m_diagram.rounds[*m_rowRounds[row]].isMarked;
-            const double rank = isOver ? -unbounded : before->left;
-            if (rank < bestLeft) {
-                best = row;
-                bestLeft = rank;
-            }
-        }
-        if (!best) {
-            return;
-        }
-        if (const auto before = std::exchange(m_rowRounds[*best], index)) {
-            auto& earlier = m_layout.rounds[*before];
-            earlier.labelLimit = left;
-            earlier.isCutOff = earlier.right > left;
-            earlier.right = std::min(earlier.right, left - (earlier.isCutOff ? 10 : 0));
-        }
-        placed.row = best;
-    }
-
-    void endRounds()
-    {
-        for (std::size_t i = 0; i < m_layout.rounds.size(); ++i) {
-            auto& round = m_layout.rounds[i];
-            round.right = std::max(round.left + 8, std::min(round.right, m_layout.end));
-            if (round.row) {
-                m_layout.extent =
-                    std::max(m_layout.extent, round.left + m_geometry.roundRows.labelWidth());
-            }
-        }
-        m_layout.extent = std::max(m_layout.extent, m_topRowRight + 4);
-    }
-
-    [[nodiscard]] PlacedStep shapeOfChoice(const DiagramChoice& choice,
-                                           const std::string& label) const
-    {
-        const double size = m_geometry.fontSize - 1;
-        const double height = m_lanes.boxHeight;
-        PlacedStep chip{{0, m_lanes.y(choice.lane) - height / 2, height, height}};
-        if (!choice.icon) {
-            const auto text =
-                elideText(m_measure, label, Typeface::UiBold, size, m_geometry.choicesWidth - 70);
-            chip.rect.width = m_measure.width(text, Typeface::UiBold, size) + 2 * (boxPadding + 1);
-            chip.texts.push_back(
-                {{{boxPadding + 1, 0.36 * size}, text, choice.color, size, Typeface::UiBold},
-                 choice.hitTarget});
-        }
-        return chip;
-    }
-
-    /// Places the choices for manual stepping on each lane, from left to right. If they do not fit,
-    /// they get their short labels, and the last choices are left out.
     void placeChoices()
     {
-        constexpr double countWidth = 28;
-        const auto& choices = m_diagram.choices;
-        m_layout.choices.resize(choices.size());
         const double left = m_layout.end + 16;
-        const double right = left + m_geometry.choicesWidth;
-        m_layout.extent = m_geometry.choicesWidth > 0 ? right : m_layout.extent;
-        std::vector<double> needed(m_lanes.count);
-        for (const auto& choice : choices) {
-            needed[choice.lane] += shapeOfChoice(choice, choice.label).rect.width + laneGap;
+        m_layout.choices = placeChoiceChips(m_diagram.choices, m_geometry, left, m_measure);
+        if (m_geometry.choicesWidth > 0) {
+            m_layout.extent = std::max(m_layout.extent, left + m_geometry.choicesWidth);
         }
-        std::vector<double> next(m_lanes.count, left);
-        for (std::size_t i = 0; i < choices.size(); ++i) {
-            const auto& choice = choices[i];
-            const bool isTight = needed[choice.lane] > m_geometry.choicesWidth;
-            auto chip = shapeOfChoice(choice, choice.label);
-            if (isTight || (!chip.texts.empty() && chip.texts.front().item.text != choice.label)) {
-                chip = shapeOfChoice(choice, choice.shortLabel);
-            }
-            chip.rect.x = next[choice.lane];
-            if (chip.right() <= right - (isTight ? countWidth : 0)) {
-                next[choice.lane] = chip.right() + laneGap;
-                m_router.addStep(choice.lane, chip.rect, false);
-                m_layout.choices[i] = std::move(chip);
+        for (std::size_t i = 0; i < m_layout.choices.size(); ++i) {
+            if (const auto& chip = m_layout.choices[i]) {
+                m_router.addStep(m_diagram.choices[i].lane, chip->rect, false);
             }
         }
     }
 
-    /// Places the messages that have no end in the diagram.
+    /// Places the messages that have no end in the diagram. The emphasised ones choose their paths
+    /// first.
     void placeOpenArrows()
     {
         std::map<std::size_t, double> chipLefts;
@@ -410,47 +412,91 @@ private:
                 chipLefts.emplace(*arrow, chip->rect.x);
             }
         }
-        for (std::size_t i = 0; i < m_diagram.arrows.size(); ++i) {
-            const auto& arrow = m_diagram.arrows[i];
-            if (arrow.target || arrow.end == ArrowEnd::Lost
-                || arrow.end == ArrowEnd::LostAtReceiver) {
-                continue;
-            }
-            const double y = m_lanes.y(arrow.toLane);
-            const double head = m_layout.end + 12;
-            if (const auto chip = chipLefts.find(i); chip != chipLefts.end() && arrow.isExpanded) {
-                route(i, {chip->second, y}, 0, 0);
-            } else if (arrow.end == ArrowEnd::Arrives) { // the message arrives after the last step
-                route(i, {m_layout.end - DiagramLayout::farLeft, y}, 0, 0);
-            } else if (arrow.end == ArrowEnd::InFlight && withinRow(head, 0) == head
-                       && (arrow.isExpanded || (!arrow.source && m_geometry.rowWidth > 0))) {
-                const double x = route(i, {head, y}, 0, 0);
-                m_layout.extent = std::max(m_layout.extent, x + 4);
-            } else {
-                placeStub(i);
+        for (const bool isEmphasised : {true, false}) {
+            for (std::size_t i = 0; i < m_diagram.arrows.size(); ++i) {
+                const auto& arrow = m_diagram.arrows[i];
+                if (!arrow.target && !isLost(arrow.end)
+                    && (arrow.stroke.width > 1.5) == isEmphasised) {
+                    const auto chip = chipLefts.find(i);
+                    placeOpenArrow(i, chip != chipLefts.end() ? chip->second : m_layout.end + 12,
+                                   isEmphasised);
+                }
             }
         }
+    }
+
+    void placeOpenArrow(std::size_t index, double headX, bool isEmphasised)
+    {
+        const auto& arrow = m_diagram.arrows[index];
+        const double y = m_lanes.y(arrow.toLane);
+        if (arrow.end == ArrowEnd::Arrives) { // the message arrives after the last step
+            route(index, {m_layout.end - DiagramLayout::farLeft, y}, 0, false);
+            return;
+        }
+        if (arrow.end != ArrowEnd::InFlight || !arrow.isExpanded) {
+            return placeStub(index);
+        }
+        m_router.beginArrow();
+        const auto path = pathOf(index, {headX, y}, 0, false);
+        // Two arrows on one line would read as one message.
+        if (!isEmphasised && m_router.overlaps(path)) {
+            return placeStub(index);
+        }
+        m_layout.extent = std::max(m_layout.extent, addPath(index, path) + 4);
     }
 
     const MessageDiagram& m_diagram;
     const DiagramGeometry& m_geometry;
     const LaneGeometry& m_lanes;
+    const FigureSpans& m_spans;
     const TextMeasure& m_measure;
     ArrowRouter m_router;
+    RoundPlacer m_rounds;
     DiagramLayout m_layout;
+    std::vector<BreakCandidate> m_extents; ///< by step
     std::map<std::size_t, std::size_t> m_arrivals; ///< the arrow into each step
     std::multimap<EventId, std::size_t> m_losses; ///< the lost arrows that are not placed yet
-    std::multimap<std::size_t, std::size_t> m_roundsOfSteps;
+    std::multimap<std::size_t, std::size_t> m_shortArrows; ///< in a figure, by their last steps
+    std::multimap<std::size_t, std::size_t>
+        m_uncutArrows; ///< of the current and later rows, by source
     std::vector<double> m_laneRight;
     std::vector<double> m_laneLeft; ///< the left edge of each lane's newest step
-    std::vector<std::optional<std::size_t>> m_rowRounds; ///< the newest round of each row
     double m_minLeft = 0; ///< the left edge of the newest step
     double m_maxRight = 0;
-    double m_topRowRight = -unbounded;
-    double m_faultLeft = -unbounded; ///< the x of the newest network fault
+    double m_topRowRight = -unboundedX;
+    double m_faultLeft = -unboundedX; ///< the x of the newest network fault
     std::size_t m_nextInterval = 0;
+    std::size_t m_letters = 0; ///< how many cut arrows have a letter
     bool m_isInInterval = false;
 };
+
+/// Adds to each step how many arrows and rounds a break before the step would cut.
+std::vector<BreakCandidate> withCutCounts(std::vector<BreakCandidate> steps,
+                                          const MessageDiagram& diagram, const FigureSpans& spans)
+{
+    // Each span adds one after its first step, and takes that back after its last step.
+    std::vector<std::ptrdiff_t> arrowChanges(steps.size() + 1);
+    std::vector<std::ptrdiff_t> roundChanges(steps.size() + 1);
+    for (std::size_t i = 0; i < diagram.arrows.size(); ++i) {
+        if (const auto last = spans.lastStepOfArrow[i]) {
+            ++arrowChanges[diagram.arrows[i].source.value_or(0) + 1];
+            --arrowChanges[*last + 1];
+        }
+    }
+    for (std::size_t i = 0; i < diagram.rounds.size(); ++i) {
+        ++roundChanges[diagram.rounds[i].step.value_or(0) + 1];
+        --roundChanges[spans.lastStepOfRound[i] + 1];
+    }
+    std::ptrdiff_t arrows = 0;
+    std::ptrdiff_t rounds = 0;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        arrows += arrowChanges[i];
+        rounds += roundChanges[i];
+        steps[i].cutArrows = static_cast<std::size_t>(arrows);
+        steps[i].cutRounds = static_cast<std::size_t>(rounds);
+    }
+    return steps;
+}
 
 } // namespace
 
@@ -482,7 +528,7 @@ DiagramGeometry diagramGeometryFor(std::size_t lanes, double top, double spacing
                                    RoundRows roundRows)
 {
     const double fontSize = spacing >= 44 ? 12.5 : spacing >= 33 ? 11.5 : 10.5;
-    return {.lanes = {lanes, top, spacing, std::min(fontSize + 9.5, std::max(12.0, spacing - 11))},
+    return {.lanes = {lanes, top, spacing, std::min(fontSize + 9.5, std::max(12.0, spacing - 9))},
             .roundRows = roundRows,
             .height = height,
             .fontSize = fontSize};
@@ -530,7 +576,18 @@ PlacedStep shapeOfStep(const DiagramStep& step, const DiagramGeometry& geometry,
 DiagramLayout layOutDiagram(const MessageDiagram& diagram, const DiagramGeometry& geometry,
                             const TextMeasure& measure)
 {
-    return DiagramPlacer(diagram, geometry, measure).place();
+    const auto spans = geometry.isFigure() ? spansOf(diagram) : FigureSpans();
+    DiagramPlacer oneRow(diagram, geometry, spans, measure);
+    auto layout = oneRow.place();
+    if (!geometry.isFigure() || layout.extent <= geometry.rowWidth || diagram.steps.empty()) {
+        return layout;
+    }
+    // A row also needs room for the arrows that enter and leave it.
+    const auto breaks = chooseRowBreaks(withCutCounts(oneRow.stepExtents(), diagram, spans),
+                                        geometry.rowWidth - 2.5 * cutArrowRun);
+    auto rows = DiagramPlacer(diagram, geometry, spans, measure).place(breaks);
+    rows.comparisons += layout.comparisons;
+    return rows;
 }
 
 } // namespace lightcone::render

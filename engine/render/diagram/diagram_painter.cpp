@@ -1,5 +1,6 @@
 #include "engine/render/diagram/diagram_painter.h"
 
+#include "engine/render/diagram/figure_spans.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/vocabulary.h"
 #include "engine/render/timeline/guesses.h"
@@ -87,6 +88,22 @@ void paintStep(Drawing& drawing, const DiagramStep& step, const PlacedStep& plac
     if (placed.isDot) {
         return paintDot(drawing, step, rect);
     }
+    constexpr double cutPadding = 4;
+    TextItem cutText;
+    if (!isWhole) {
+        if (!placed.texts.empty()) {
+            cutText = fitText(measure, placed.texts.front().item, right - left - 2 * cutPadding);
+        }
+        if (placed.texts.empty() || cutText.text != placed.texts.front().item.text) {
+            // The dot is at the visible end of the box, where the step's arrows are attached.
+            constexpr double size = 6;
+            const double x = left == rect.x ? left : right - size;
+            if (right - left >= size) {
+                paintDot(drawing, step, {x, rect.centre().y - size / 2, size, size});
+            }
+            return;
+        }
+    }
     const bool isDimmed = step.prominence == Prominence::Dimmed;
     const double opacity = opacityOf(step.prominence);
     const auto color = step.hasLostWrite ? ColorRole::Bad : step.color;
@@ -108,15 +125,7 @@ void paintStep(Drawing& drawing, const DiagramStep& step, const PlacedStep& plac
         drawing.add(std::move(text), target, isDimmed);
     };
     if (!isWhole) {
-        constexpr double padding = 4;
-        if (!placed.texts.empty()) {
-            const auto& first = placed.texts.front();
-            auto text = fitText(measure, first.item, box.width - 2 * padding);
-            if (text.text == first.item.text) {
-                addText(std::move(text), box.x + padding, first.hitTarget);
-            }
-        }
-        return;
+        return addText(std::move(cutText), box.x + cutPadding, placed.texts.front().hitTarget);
     }
     if (step.icon || step.isTimer) {
         const auto iconColor = step.prominence == Prominence::Faint ? ColorRole::Faint
@@ -222,6 +231,7 @@ void DiagramPainter::paintForeground(Drawing& drawing) const
         paintRound(drawing, m_diagram.rounds[i], m_layout.rounds[i]);
     }
     paintFoldedRounds(drawing);
+    paintCutArrowLetters(drawing);
 }
 
 void DiagramPainter::paintArrow(Drawing& drawing, const DiagramArrow& arrow,
@@ -232,7 +242,7 @@ void DiagramPainter::paintArrow(Drawing& drawing, const DiagramArrow& arrow,
         return;
     }
     const bool isDimmed = arrow.prominence == Prominence::Dimmed;
-    const bool isLost = arrow.end == ArrowEnd::Lost || arrow.end == ArrowEnd::LostAtReceiver;
+    const bool hasCross = isLost(arrow.end);
     auto stroke = arrow.stroke;
     stroke.opacity =
         std::min(stroke.opacity, opacityOf(arrow.prominence) * 0.9 + (stroke.width > 2 ? 0.1 : 0));
@@ -245,15 +255,16 @@ void DiagramPainter::paintArrow(Drawing& drawing, const DiagramArrow& arrow,
                        m_view, arrow.hitTarget, isDimmed);
     }
     for (std::size_t i = 1; i < path.size(); ++i) {
-        const bool hasHead = i + 1 == path.size() && !isLost && arrow.end != ArrowEnd::Unknown;
+        const bool hasHead = i + 1 == path.size() && !hasCross && arrow.end != ArrowEnd::Unknown;
         addClippedLine(drawing, {path[i - 1], path[i], stroke, hasHead}, m_view, arrow.hitTarget,
                        isDimmed);
     }
     const Point tail{path.front().x + m_view.offset, path.front().y};
     const Point head{path.back().x + m_view.offset, path.back().y};
-    if (isLost && isInside(head.x, head.x)) {
-        drawing.add(IconItem{IconKind::MessageLost, head, 9, ColorRole::Bad}, arrow.hitTarget,
-                    arrow.prominence != Prominence::Normal);
+    if (hasCross && isInside(head.x, head.x)) {
+        drawing.add(
+            IconItem{IconKind::MessageLost, head, m_geometry.isFigure() ? 12. : 9., ColorRole::Bad},
+            arrow.hitTarget, arrow.prominence != Prominence::Normal);
     }
     if (arrow.hasGuessedCause && isInside(tail.x, tail.x)) {
         drawing.add(guessedCauseMarker({tail.x + 3, tail.y}, stroke.color), arrow.hitTarget,
@@ -267,7 +278,7 @@ void DiagramPainter::paintNetworkFault(Drawing& drawing, const DiagramStep& step
     const auto& lanes = m_geometry.lanes;
     const double left = placed.rect.x + m_view.offset;
     const double x = left + 12;
-    const double middle = placed.rect.centre().y;
+    const double middle = m_geometry.top + placed.rect.centre().y;
     if (!isInside(x - 7, x + 7)) {
         return;
     }
@@ -348,10 +359,6 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
     const auto& rows = m_geometry.roundRows;
     const double left = placed.left + m_view.offset;
     const double right = placed.right + m_view.offset;
-    // In a wrapped figure, a bracket that continues in the next row repeats the round's title only
-    // if the remaining part is long enough.
-    const bool mayStick =
-        m_geometry.rowWidth <= 0 || !round.end || right >= m_view.left + rows.labelWidth();
     if (!placed.row || left > m_view.right || right < m_view.left + 8) {
         return;
     }
@@ -370,36 +377,81 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
         addClippedLine(drawing, {{placed.right, y}, {placed.right, y + 4}, solid}, m_view,
                        round.hitTarget, isDimmed);
     }
-    if (left < m_view.left && !mayStick) {
-        return;
-    }
-    const double x = std::max(left, m_view.left + 4);
-    const double limit = std::min(placed.labelLimit + m_view.offset - 6, m_view.right);
-    const auto add = [&](TextItem text, double room) {
-        text.opacity = std::max(opacity, 0.45);
-        text = fitText(m_measure, std::move(text), room);
+    paintRoundLabel(drawing, round, placed, y);
+}
+
+/// `y` is the height of the round's bracket.
+void DiagramPainter::paintRoundLabel(Drawing& drawing, const DiagramRound& round,
+                                     const PlacedRound& placed, double y) const
+{
+    const auto& rows = m_geometry.roundRows;
+    const double left = placed.left + m_view.offset;
+    const double x = std::max(left, m_view.left + (m_geometry.isFigure() ? 0 : 4));
+    // The edge of the picture shortens no text, so a label that crosses the edge is left out.
+    const double room =
+        std::min(placed.labelLimit - placed.left - 6, m_geometry.maxRoundLabelWidth());
+    const double limit = std::min(placed.labelLimit + m_view.offset, m_view.right + 0.5);
+    const auto tryAdd = [&](TextItem text) {
+        text.opacity = std::max(opacityOf(round.prominence), 0.45);
         const double width = textBounds(m_measure, text).width;
-        const bool fits = !text.text.empty() && text.at.x + width <= limit + 6
-            && text.at.x + width <= m_view.right;
+        const bool fits = !text.text.empty() && text.at.x + width <= limit;
         if (fits) {
-            drawing.add(std::move(text), round.hitTarget, isDimmed);
+            drawing.add(std::move(text), round.hitTarget, round.prominence == Prominence::Dimmed);
         }
         return fits ? width : 0;
     };
-    // The available width ignores the picture's edge, so a label that crosses the edge is left out
-    // instead of being shortened.
-    const double room = std::min(placed.labelLimit - placed.left - 6, 2 * rows.labelWidth());
-    const double size = std::min(m_geometry.fontSize, 12.0);
-    const double titleWidth = add(
-        {{x, y - (rows.hasTwoLines ? 19 : 5)}, round.title, round.color, size, Typeface::UiBold},
-        room);
-    if (titleWidth > 0 && !round.result.empty()) {
-        const double indent = rows.hasTwoLines ? 0 : titleWidth + 8;
-        const bool fits =
-            m_measure.width(shortForm(round.result), Typeface::Ui, 9.5) <= room - indent;
-        if (fits) {
-            add({{x + indent, y - 5}, round.result, round.resultColor, size - 0.5}, room - indent);
+    const double titleWidth = tryAdd(fitText(m_measure,
+                                             {{x, y - (rows.hasTwoLines ? 19 : 5)},
+                                              round.title,
+                                              round.color,
+                                              m_geometry.roundTitleSize(),
+                                              Typeface::UiBold},
+                                             room));
+    // A bracket that continues from the previous row of a figure repeats only its title.
+    if (titleWidth == 0 || (m_geometry.isFigure() && left < m_view.left - 1)) {
+        return;
+    }
+    const double indent = rows.hasTwoLines ? 0 : titleWidth + 8;
+    const double size = m_geometry.roundResultSize();
+    // A caption that loses words could state something false, so only whole forms are tried.
+    for (const auto& form : {round.result, round.shortResult, shortForm(round.result)}) {
+        for (const double formSize : {size, std::max(size - 1, 9.5), 9.5}) {
+            if (m_measure.width(form, Typeface::Ui, formSize) <= room - indent
+                && tryAdd({{x + indent, y - 5}, form, round.resultColor, formSize}) > 0) {
+                return;
+            }
         }
+    }
+}
+
+/// Marks the arrows that leave or enter a row of a figure, with the same letter on both sides.
+void DiagramPainter::paintCutArrowLetters(Drawing& drawing) const
+{
+    const auto& rows = m_layout.rows;
+    const auto row =
+        std::ranges::lower_bound(rows, m_view.left - m_view.offset - 1, {}, &PlacedRow::left);
+    if (row == rows.end()) {
+        return;
+    }
+    constexpr double radius = 6.5;
+    const auto paint = [&](const PlacedRow& cutRow, double x) {
+        for (const auto& [index, y, letter] : cutRow.cutArrows) {
+            const auto color = m_diagram.arrows[index].stroke.color;
+            if (letter != 0) {
+                drawing.add(EllipseItem{
+                    {x, y}, radius, radius, {ColorRole::Background}, true, {color, 1}, true});
+                drawing.add(TextItem{{x, y + 3.3},
+                                     std::string(1, letter),
+                                     color,
+                                     11.5,
+                                     Typeface::UiBold,
+                                     Align::Centre});
+            }
+        }
+    };
+    paint(*row, m_view.right + radius);
+    if (row != rows.begin()) {
+        paint(*std::prev(row), m_view.left - radius);
     }
 }
 
@@ -407,17 +459,20 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
 void DiagramPainter::paintFoldedRounds(Drawing& drawing) const
 {
     constexpr double width = 76;
+    std::vector<const PlacedStep*> faults;
+    for (std::size_t i = 0; i < m_diagram.steps.size(); ++i) {
+        if (!m_diagram.steps[i].lane) {
+            faults.push_back(&m_layout.steps[i]);
+        }
+    }
     std::vector<MergedCount> counts;
     for (std::size_t i = 0; i < m_diagram.rounds.size() && m_geometry.roundRows.count > 0; ++i) {
         double x = m_layout.rounds[i].left;
-        if (m_layout.rounds[i].row || x + m_view.offset < m_view.left) {
+        if (m_layout.rounds[i].row || !isInside(x + m_view.offset, x + m_view.offset)) {
             continue;
         }
-        for (std::size_t k = 0; k < m_diagram.steps.size(); ++k) {
-            const auto& fault = m_layout.steps[k];
-            x = !m_diagram.steps[k].lane && x < fault.right() && x + width > fault.rect.x
-                ? fault.right() + 4
-                : x;
+        for (const auto* fault : faults) {
+            x = x < fault->right() && x + width > fault->rect.x ? fault->right() + 4 : x;
         }
         addMerging(counts, {x + m_view.offset, 1, m_diagram.rounds[i].hitTarget}, width);
     }
@@ -425,7 +480,9 @@ void DiagramPainter::paintFoldedRounds(Drawing& drawing) const
         auto text = fillPlaceholders(count == 1 ? m_diagram.oneFoldedRound : m_diagram.foldedRounds,
                                      {withThousandsSeparators(count)});
         if (isInside(x, x + m_measure.width(text, Typeface::Ui, countSize))) {
-            drawing.add(TextItem{{x, 14}, std::move(text), ColorRole::Muted, countSize}, target);
+            drawing.add(
+                TextItem{{x, m_geometry.top + 14}, std::move(text), ColorRole::Muted, countSize},
+                target);
         }
     }
 }

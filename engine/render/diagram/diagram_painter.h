@@ -32,6 +32,8 @@ private:
     void paintNetworkFault(Drawing&, const DiagramStep&, const PlacedStep&) const;
     void paintChoices(Drawing&) const;
     void paintRound(Drawing&, const DiagramRound&, const PlacedRound&) const;
+    void paintRoundLabel(Drawing&, const DiagramRound&, const PlacedRound&, double y) const;
+    void paintCutArrowLetters(Drawing&) const;
     void paintFoldedRounds(Drawing&) const;
     void paintFoldedMessages(Drawing&) const;
 
@@ -43,7 +45,8 @@ private:
 };
 
 /// Paints a step on a lane, with its rectangle moved by `offset`. A box that does not lie within
-/// [left, right] is cut off, and keeps only its first text, if that fits.
+/// [left, right] is cut off, and keeps only its first text. If that text does not fit, the box
+/// shrinks to a dot.
 void paintStep(Drawing&, const DiagramStep&, const PlacedStep&, DiagramViewport,
                const TextMeasure&);
 

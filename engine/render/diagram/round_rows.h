@@ -7,7 +7,7 @@ namespace lightcone::render {
 /// How a message diagram names its rounds above the lanes.
 struct RoundRows
 {
-    std::size_t count = 0; ///< at most maxCount
+    std::size_t count = 0; ///< at most maxCount, except in a figure
     bool hasTwoLines = false; ///< true if the result stands below the title, and not after it
 
     static constexpr std::size_t maxCount = 2;

@@ -66,6 +66,9 @@ Result<Palette> Palette::read(std::string_view tokens, ColorScheme shade)
         }
         palette.colors[static_cast<std::size_t>(ColorRole::Owner0) + i] = *colour;
     }
+    if (shade == ColorScheme::Paper) {
+        palette.colors[static_cast<std::size_t>(ColorRole::Background)] = {255, 255, 255};
+    }
     return palette;
 }
 

@@ -9,7 +9,11 @@
 
 namespace lightcone::render {
 
-enum class ColorScheme : std::uint8_t { Dark, Light };
+enum class ColorScheme : std::uint8_t {
+    Dark,
+    Light,
+    Paper, ///< the light scheme on white, for print
+};
 
 struct Rgb
 {

@@ -202,17 +202,13 @@ private:
 
     void put(const TextItem& item)
     {
-        const bool data = item.face == Typeface::Data;
-        const std::string_view family = data
-            ? "'JetBrains Mono', 'DejaVu Sans Mono', Menlo, Consolas, monospace"
-            : "Inter, 'Noto Sans', 'Noto Sans CJK SC', 'Segoe UI', Helvetica, sans-serif";
         const std::string_view anchor = item.align == Align::Left ? ""
             : item.align == Align::Centre                         ? " text-anchor=\"middle\""
                                                                   : " text-anchor=\"end\"";
         m_out += fmt::format(
             "<text x=\"{}\" y=\"{}\" font-family=\"{}\" font-size=\"{}\"{}{}{} fill=\"{}\"{}>{}"
             "</text>\n",
-            number(item.at.x), number(item.at.y), family, number(item.size),
+            number(item.at.x), number(item.at.y), svgFontFamiliesOf(item.face), number(item.size),
             item.face == Typeface::UiBold ? " font-weight=\"600\"" : "", anchor,
             item.struck ? " text-decoration=\"line-through\"" : "", hex(item.color),
             share("fill-opacity", item.opacity), escaped(item.text));
@@ -247,6 +243,13 @@ constexpr GlyphWidths bold{
     261, 898, 610, 608, 625, 625, 397, 549, 380, 608, 576, 837, 562, 576, 562, 393, 358, 393,  673};
 
 } // namespace
+
+std::string_view svgFontFamiliesOf(Typeface face)
+{
+    return face == Typeface::Data
+        ? "'JetBrains Mono', 'DejaVu Sans Mono', Menlo, Consolas, monospace"
+        : "Inter, 'Noto Sans', 'Segoe UI', Helvetica, Arial, 'Noto Sans CJK SC', sans-serif";
+}
 
 std::string toSvg(const Drawing& drawing, const Palette& palette, std::string_view title)
 {

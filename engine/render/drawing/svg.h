@@ -12,6 +12,10 @@ namespace lightcone::render {
 /// for screen readers.
 std::string toSvg(const Drawing&, const Palette&, std::string_view title = {});
 
+/// Returns the value of an SVG's `font-family`: the program's font, followed by fonts of similar
+/// widths that Linux, Windows and macOS have.
+std::string_view svgFontFamiliesOf(Typeface);
+
 /// Measures texts in the fonts that the SVG names. Widths of non-ASCII characters are estimated.
 class SvgMeasure final : public TextMeasure
 {

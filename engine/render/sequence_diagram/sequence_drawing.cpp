@@ -3,7 +3,6 @@
 #include "engine/render/sequence_diagram/sequence_diagram.h"
 
 #include <algorithm>
-#include <cmath>
 
 /// Paints the picture of a sequence diagram, with its lanes and bars.
 namespace lightcone::render {
@@ -33,15 +32,31 @@ public:
         constexpr double pageHeight = 900;
         constexpr double minSpacing = 27;
         while (wrapWidth > 0 && m_spacing > minSpacing
-               && std::ceil(lastStepEnd() / rowWidth()) * m_geometry.height > pageHeight) {
+               && static_cast<double>(m_layout.rows.size()) * m_geometry.height > pageHeight) {
             m_spacing -= 7;
             layOut(rows, height, wrapWidth);
         }
     }
 
     [[nodiscard]] double neededWidth() const { return m_left + m_layout.extent + 4; }
-    [[nodiscard]] double rowWidth() const { return m_geometry.rowWidth; }
-    [[nodiscard]] double lastStepEnd() const { return m_layout.end - 18; }
+
+    /// Draws the rows of a wrapped diagram, scaled down if the widest row exceeds the width.
+    [[nodiscard]] std::vector<Drawing> drawRows(double width) const
+    {
+        double widest = width;
+        for (const auto& row : m_layout.rows) {
+            widest = std::max(widest, m_left + row.right - row.left + PlacedRow::letterWidth);
+        }
+        std::vector<Drawing> drawings;
+        for (const auto& row : m_layout.rows) {
+            auto& drawing =
+                drawings.emplace_back(draw(row.left, m_left + row.right - row.left, {}));
+            drawing.enlarge(width / widest, {});
+            drawing.height *= width / widest;
+            drawing.width = width;
+        }
+        return drawings;
+    }
 
     /// Draws the part of the layout that begins at x = `from`.
     [[nodiscard]] Drawing draw(double from, double width, EventId cursor) const
@@ -72,7 +87,7 @@ private:
                                         spacing, std::max(height, margins + spacing * lanes), rows);
         m_geometry.fontSize = std::min(m_geometry.fontSize, 11.5);
         m_geometry.spacingFactor = height > 0 ? 1 : m_spacing / 48; // The arrows keep their slope.
-        m_geometry.rowWidth = wrapWidth > 0 ? wrapWidth - m_left : 0;
+        m_geometry.rowWidth = wrapWidth > 0 ? wrapWidth - m_left - PlacedRow::letterWidth : 0;
         m_layout = layOutDiagram(m_diagram.picture, m_geometry, m_measure);
     }
 
@@ -160,26 +175,13 @@ Drawing drawSequenceDiagram(const SequenceDiagram& diagram, const SequenceDrawOp
 std::vector<Drawing> drawSequenceRows(const SequenceDiagram& diagram, double width,
                                       const TextMeasure& measure)
 {
-    std::vector<Drawing> rows;
     if (diagram.picture.steps.empty() || diagram.lanes.empty()) {
-        return rows;
+        return {};
     }
     // Slightly smaller text reads better than a second row with only the last steps.
     constexpr double minScale = 0.92;
-    const SequenceDrawer unwrapped(diagram, 0, 0, measure);
-    if (const double scale = width / (unwrapped.neededWidth() + 4); scale >= minScale) {
-        auto row = unwrapped.draw(-4, width / std::min(scale, 1.0), {});
-        row.enlarge(std::min(scale, 1.0), {});
-        row.height *= std::min(scale, 1.0);
-        row.width = width;
-        rows.push_back(std::move(row));
-        return rows;
-    }
-    const SequenceDrawer drawer(diagram, 0, width, measure);
-    for (int row = 0; row == 0 || row * drawer.rowWidth() < drawer.lastStepEnd(); ++row) {
-        rows.push_back(drawer.draw(row * drawer.rowWidth(), width, {}));
-    }
-    return rows;
+    auto rows = SequenceDrawer(diagram, 0, width / minScale, measure).drawRows(width);
+    return rows.size() == 1 ? rows : SequenceDrawer(diagram, 0, width, measure).drawRows(width);
 }
 
 } // namespace lightcone::render

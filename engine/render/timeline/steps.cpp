@@ -3,9 +3,9 @@
 #include "engine/core/hash.h"
 #include "engine/render/diagram/diagram_painter.h"
 #include "engine/render/drawing/fitting.h"
+#include "engine/render/timeline/axis_labels.h"
 #include "engine/render/timeline/steps_parts.h"
 #include "engine/trace/capabilities.h"
-#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -16,6 +16,9 @@ namespace lightcone::render {
 using trace::Kind;
 
 namespace {
+
+/// The width that the area of pending events has besides the room for their chips.
+constexpr double pendingMargins = 24;
 
 /// A laid out part of a run.
 struct PlacedDiagram
@@ -39,8 +42,7 @@ double spacingFactorOf(const TimelineFrame& frame, const StepAxisView& view)
     return view.spacingFactor * (isRoomy && frame.trace.about().members.size() <= 3 ? 1.3 : 1);
 }
 
-PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, AxisEvents chosen,
-                          double rowWidth = 0)
+PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, AxisEvents chosen)
 {
     const auto& lanes = frame.laneLayout;
     const double plot = frame.scale.plotWidth();
@@ -52,8 +54,11 @@ PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, 
     const bool hasChoices = view.pending && placed.chosen.toEnd;
     placed.geometry.spacingFactor = spacingFactorOf(frame, view);
     placed.geometry.maxTextWidth = std::min(placed.geometry.maxTextWidth, 0.7 * plot);
-    placed.geometry.rowWidth = rowWidth;
-    placed.geometry.choicesWidth = hasChoices ? std::clamp(0.3 * plot, 150.0, 360.0) : 0;
+    if (hasChoices) {
+        placed.geometry.choicesWidth =
+            std::min(std::clamp(0.3 * plot, 150.0, 360.0),
+                     std::max(view.maxPendingShare * frame.scale.width - pendingMargins, 60.0));
+    }
     placed.diagram = diagramOfEvents(frame, placed.chosen.events, lanes.roundRows.count > 0);
     addFolds(placed.diagram, frame, placed.chosen, placed.now);
     if (placed.chosen.toEnd) {
@@ -140,40 +145,6 @@ std::pair<PlacedDiagram, double> fillAxis(const TimelineFrame& frame, const Step
     }
 }
 
-/// Draws the times of timers, requests, faults and steps after idle time, where the top row has
-/// space.
-void drawTimesOfSteps(TimelineFrame& frame)
-{
-    const auto& scale = frame.scale;
-    double free = scale.gutter;
-    std::string before;
-    for (const auto& position : scale.steps->positions) {
-        if (position.x < free || position.event > frame.lastKnown) {
-            continue;
-        }
-        const auto& event = frame.trace[position.event];
-        const bool isAfterIdle = std::ranges::any_of(
-            scale.steps->idle, [&](const auto& idle) { return idle.to.event == position.event; });
-        if (!isAfterIdle && !trace::capabilitiesOf(frame.trace.about()).readsLines
-            && event.kind != Kind::Timer && event.kind != Kind::Request
-            && landmarkStyleOf(event).weight < 4) {
-            continue;
-        }
-        const auto time = position.at.time_since_epoch();
-        const auto text = time < std::chrono::seconds(1)
-            ? trace::durationText(time)
-            : toText(std::chrono::round<std::chrono::milliseconds>(time));
-        const double width = frame.measure.width(text, Typeface::Data, 10.5);
-        if (text != before && position.x + width <= scale.width
-            && frame.labels.tryReserve({position.x - 4, 3, width + 8, 12})) {
-            frame.drawing.add(
-                TextItem{{position.x, 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
-            free = position.x + width + 40;
-            before = text;
-        }
-    }
-}
-
 /// Draws an icon in the top row for each narration event: a text, question or expectation. Lessons
 /// get no such icons.
 void drawNarration(TimelineFrame& frame)
@@ -201,40 +172,29 @@ void drawNarration(TimelineFrame& frame)
 }
 
 /// Shades the area after the end of the run.
-void drawPendingArea(TimelineFrame& frame, double top)
+void drawPendingArea(TimelineFrame& frame, const DiagramGeometry& geometry)
 {
     const auto& scale = frame.scale;
+    const double top = geometry.headerHeight();
     const double left = std::max(scale.steps->positions.back().x, scale.gutter);
-    if (left >= scale.width) {
+    const double right = std::min(
+        scale.steps->positions.back().x + geometry.choicesWidth + pendingMargins, scale.width);
+    if (left >= right) {
         return;
     }
-    frame.drawing.add(RectItem{
-        {left, top, scale.width - left, scale.height - top - 1}, 6, {ColorRole::Faint, 0.13}});
+    frame.drawing.add(
+        RectItem{{left, top, right - left, scale.height - top - 1}, 6, {ColorRole::Faint, 0.13}});
     const auto title = fitText(frame.measure,
-                               {{scale.width - 8, top + 12},
+                               {{right - 8, top + 12},
                                 frame.options.vocabulary.translate("pending"),
                                 ColorRole::Muted,
                                 10.5,
                                 Typeface::Ui,
                                 Align::Right},
-                               std::max(scale.width - left - 16, 0.0));
-    if (frame.laneLayout.spacing >= 30) {
+                               std::max(right - left - 16, 0.0));
+    // The title must not touch the chips on the first lane.
+    if (geometry.lanes.y(0) - geometry.lanes.boxHeight / 2 >= top + 14) {
         frame.drawing.add(title);
-    }
-}
-
-/// Reserves the space of the drawing's items from index `first` on, so that later labels avoid
-/// them.
-void reserveItems(TimelineFrame& frame, std::size_t first)
-{
-    for (const auto& item : std::span(frame.drawing.items).subspan(first)) {
-        if (const auto* line = std::get_if<LineItem>(&item.shape)) {
-            frame.lines.emplace_back(line->from, line->to);
-        } else if (const auto* text = std::get_if<TextItem>(&item.shape)) {
-            frame.labels.reserve(textBounds(frame.measure, *text));
-        } else if (const auto* icon = std::get_if<IconItem>(&item.shape)) {
-            frame.labels.reserve(Rect{icon->centre.x, icon->centre.y, 0, 0}.grown(icon->size / 2));
-        }
     }
 }
 
@@ -276,7 +236,7 @@ StepAxisPicture paintAxis(const TimelineFrame& lanes, const PlacedDiagram& place
     const DiagramPainter painter(placed.diagram, placed.layout, placed.geometry,
                                  {offset, scale.gutter, scale.width}, frame.measure);
     if (placed.geometry.choicesWidth > 0) {
-        drawPendingArea(frame, placed.geometry.headerHeight());
+        drawPendingArea(frame, placed.geometry);
     }
     painter.paintBackground(frame.drawing);
     drawLightCone(frame);
@@ -296,7 +256,7 @@ StepAxisPicture paintAxis(const TimelineFrame& lanes, const PlacedDiagram& place
     drawPerspective(frame);
     drawGutter(frame);
     if (trace::capabilitiesOf(frame.trace.about()).seesTimes && frame.staging.shows("timers")) {
-        drawTimesOfSteps(frame);
+        drawTimesOfSteps(frame, 0);
     }
     giveKeysBySubject(frame.drawing);
     if (options.showCursor) {
@@ -375,48 +335,6 @@ StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& si
     picture.scale.width = picture.drawing.width = size.width;
     picture.scale.height = picture.drawing.height = size.height;
     return picture;
-}
-
-std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigure& figure,
-                                      const TimelineOptions& requested, const TextMeasure& measure)
-{
-    auto options = forStepAxis(requested);
-    options.showCursor = false;
-    options.roundRows = roundRowsFor(index.trace().about(), options, figure.laneSpacing * 100);
-    const auto heightOfRow = [&] {
-        return options.roundRows->height() + laneMargins
-            + figure.laneSpacing * static_cast<double>(options.lanes.size());
-    };
-    TimeScale scale{.width = figure.width,
-                    .height = heightOfRow(),
-                    .gutter = gutterWidthFor(index, options, measure)};
-    // An exported figure is not live, so it reserves no space for further heartbeats.
-    const StepAxisView view{
-        .last = figure.last, .anchor = figure.first, .showsLastHeartbeats = false};
-    const double rowWidth = scale.plotWidth();
-    const TimelineFrame trial(index, scale, options, measure, figure.last);
-    auto chosen = chooseAxisEvents(trial, view, 0, figure.maxEvents);
-    if (!chosen.toEnd || options.lanes.empty()) {
-        return std::nullopt;
-    }
-    auto placed = placeEvents(trial, view, chosen, rowWidth);
-    if (placed.layout.end > rowWidth * static_cast<double>(figure.maxRows)) {
-        return std::nullopt;
-    }
-    options.roundRows->count = usedRoundRows(placed.layout);
-    scale.height = heightOfRow();
-    if (figure.maxRows == 1) {
-        scale.width = std::min(scale.width, std::ceil(scale.gutter + placed.extent + 20));
-    }
-    const TimelineFrame lanes(index, scale, options, measure, figure.last);
-    placed = placeEvents(lanes, view, std::move(chosen), rowWidth);
-    Drawing whole{scale.width, 0, {}};
-    for (int row = 0; row == 0 || row * rowWidth < placed.layout.end - 18; ++row) {
-        auto picture = paintAxis(lanes, placed, scale.gutter - row * rowWidth);
-        whole.addDrawing(std::move(picture.drawing), {0, whole.height});
-        whole.height += scale.height;
-    }
-    return whole;
 }
 
 } // namespace lightcone::render

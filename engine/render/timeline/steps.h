@@ -35,6 +35,7 @@ struct StepAxisView
     std::vector<std::pair<EventId, EventId>> unfolded{};
     /// If set, these events are drawn after the end of the run, the first ones leftmost.
     std::optional<std::vector<PendingMark>> pending{};
+    double maxPendingShare = 1; ///< the share of the picture's width that `pending` may take
     bool showsLastHeartbeats = true; ///< false to fold also the heartbeats with which a run ends
 };
 
@@ -54,17 +55,34 @@ StepAxisPicture drawStepTimeline(const TimelineIndex&, const TimeScale& size, co
 /// The events and the size of an exported message diagram.
 struct StepFigure
 {
-    EventId first{};
+    EventId first{}; ///< none: after the messages with which the nodes start up
     EventId last{};
-    double width = 1200;
-    double laneSpacing = 56;
+    double width = 1150; ///< the rows are at most about this wide
     std::size_t maxRows = 6;
     std::size_t maxEvents = 1'500; ///< not counting those that are folded
 };
 
-/// Draws the steps of a range of events, wrapped into rows as a text is wrapped into lines. Returns
-/// nullopt if the range exceeds the figure's limits.
+/// Draws the steps of a range of events for print, wrapped into rows as a text is wrapped into
+/// lines, above a key. Clients without a step in the range get no lane. Returns nullopt if the
+/// range exceeds the figure's limits.
 std::optional<Drawing> drawStepFigure(const TimelineIndex&, const StepFigure&,
                                       const TimelineOptions&, const TextMeasure&);
+
+/// A part of a run by which a user selects the range of a figure.
+struct FigurePart
+{
+    EventId first{};
+    EventId last{};
+    std::string title{};
+};
+
+/// Returns the rounds that a figure shows, up to its limit of events. A round's events begin with
+/// the request that started the round, and end when the round is won or its last message has ended.
+std::vector<FigurePart> roundsOfFigure(const TimelineIndex&, const StepFigure&,
+                                       const TimelineOptions&, const TextMeasure&);
+
+/// Returns true if a user has chosen most deliveries and timers among the events. The times of such
+/// events mean nothing.
+bool isSteppedManually(const trace::Trace&, EventId first, EventId last);
 
 } // namespace lightcone::render

@@ -1,6 +1,7 @@
 #include "engine/describe/text.h"
 #include "engine/node/effects.h"
 #include "engine/render/drawing/fitting.h"
+#include "engine/render/timeline/axis_labels.h"
 #include "engine/render/timeline/timeline_frame.h"
 
 #include <algorithm>
@@ -175,7 +176,7 @@ struct RoleInterval
     }
 };
 
-/// Draws a role's label on its band, at the first free position from the left.
+/// Draws a role's label at its band, at the first free position from the left.
 void labelRole(TimelineFrame& frame, const RoleInterval& role)
 {
     const auto& [from, to, look] = role.interval;
@@ -183,14 +184,19 @@ void labelRole(TimelineFrame& frame, const RoleInterval& role)
     const double lift = std::clamp(frame.laneLayout.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
     const HitTarget target{HitTarget::Kind::Event, look.event, look.node};
     const auto text = roleLabel(frame.trace.about(), look, frame.options.vocabulary);
+    const auto color = roleColor(frame.about(), look, frame.options.vocabulary);
     for (const auto& form : {text, shortForm(text)}) {
+        if (frame.scale.steps) {
+            if (tryLabelLane(frame, {{from, role.y}, form, color, size, Typeface::UiBold}, to,
+                             target)) {
+                return;
+            }
+            continue;
+        }
         for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
              ++step) {
-            const Point at{from + 3 + 24 * step, role.y - lift};
-            const auto color = roleColor(frame.about(), look, frame.options.vocabulary);
-            if (frame.scale.steps
-                    ? frame.tryDrawClearLabel(at, form, color, size, Typeface::UiBold, target)
-                    : frame.tryDrawLabel(at, form, color, size, Typeface::UiBold, target)) {
+            if (frame.tryDrawLabel({from + 3 + 24 * step, role.y - lift}, form, color, size,
+                                   Typeface::UiBold, target)) {
                 return;
             }
         }

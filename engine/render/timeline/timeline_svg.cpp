@@ -1,6 +1,5 @@
 #include "engine/render/timeline/timeline_svg.h"
 
-#include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/guesses.h"
 #include "engine/render/timeline/steps.h"
 
@@ -23,6 +22,18 @@ Drawing withKeyOfGuesses(Drawing drawing, const trace::RunInfo& about, const Voc
         drawing.add(TextItem{{4, drawing.height - 6}, key, ColorRole::Muted, 11.5});
     }
     return drawing;
+}
+
+std::vector<NodeId> lanesOf(const TimelineIndex& index, TimelineOptions options,
+                            const SvgOptions& requested)
+{
+    // A figure of steps chooses among all clients those that act in its range.
+    options.clients = options.steps ? ClientLaneMode::Apart : options.clients;
+    auto lanes = allLanes(index, options);
+    if (!requested.showsClients) {
+        std::erase_if(lanes, [](NodeId lane) { return isClient(lane) || lane == clientsLane; });
+    }
+    return lanes;
 }
 
 Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& requested, EventId last,
@@ -60,7 +71,7 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     }
     auto options = requested.timelineOptions;
     options.steps = requested.axis != FigureAxis::Time;
-    options.lanes = allLanes(index, options);
+    options.lanes = lanesOf(index, options, requested);
     options.scroll = 0;
     options.fadesAfterCursor = false;
     if (options.lightCone) {
@@ -83,23 +94,13 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     options.showCursor = false;
     options.cursor = (*trace)[last].at;
     if (options.steps) {
-        StepFigure figure{first, last};
+        StepFigure figure{requested.first, last};
         figure.width = requested.width > 0 ? requested.width : figure.width;
-        figure.laneSpacing = options.lanes.size() > 12 ? 34 : figure.laneSpacing;
-        if (requested.axis == FigureAxis::Steps) {
+        if (requested.axis == FigureAxis::Steps || isSteppedManually(*trace, first, last)) {
             figure.maxRows = maxFigureRows;
             figure.maxEvents = maxFigureRows * 500;
         }
-        // One wide row reads better than a full row and the beginning of a second row.
-        auto oneRow = figure;
-        oneRow.width *= 1.5;
-        oneRow.maxRows = 1;
-        auto drawing =
-            requested.width > 0 ? std::nullopt : drawStepFigure(index, oneRow, options, measure);
-        if (!drawing) {
-            drawing = drawStepFigure(index, figure, options, measure);
-        }
-        if (drawing) {
+        if (auto drawing = drawStepFigure(index, figure, options, measure)) {
             return withKeyOfGuesses(std::move(*drawing), trace->about(), options.vocabulary);
         }
         if (requested.axis == FigureAxis::Steps) {
@@ -107,7 +108,7 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
                         + " rows: expected a shorter range, or the time axis");
         }
         options.steps = false;
-        options.lanes = allLanes(index, options);
+        options.lanes = lanesOf(index, options, requested);
     }
     TimeScale scale;
     scale.folds = requested.folds;
@@ -122,18 +123,6 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
     return withKeyOfGuesses(drawTimeline(index, scale, options, measure), trace->about(),
                             options.vocabulary);
-}
-
-Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& requested)
-{
-    const auto drawing = timelinePicture(trace, requested, SvgMeasure());
-    if (!drawing) {
-        return drawing.error();
-    }
-    const auto& title = trace->about().card.title;
-    return Result<std::string>(
-        boost::system::in_place_value,
-        toSvg(*drawing, requested.palette, title.empty() ? "Timeline" : title + ", timeline"));
 }
 
 } // namespace lightcone::render

@@ -1,7 +1,7 @@
 /// The part of the player that starts, stores, saves and opens runs.
 #include "engine/core/ascii.h"
+#include "engine/render/drawing/page.h"
 #include "engine/render/drawing/svg.h"
-#include "engine/render/timeline/screen_figure.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_selection.h"
 #include "engine/session/saving/session_metadata.h"

@@ -113,7 +113,8 @@ TEST_F(CliTest, ExportRefusesOptionsThatWouldDoNothing)
 {
     const auto command = "export " + at("election.scenario");
     expectComplaint(command + " --to csv --picture nodes", "--picture needs --to svg");
-    expectComplaint(command + " --to svg --picture all", "timeline, overview, nodes or slide");
+    expectComplaint(command + " --to svg --picture all",
+                    "timeline, overview, board, nodes or slide");
     expectComplaint(command + " --to csv --language zh_CN", "--language needs");
     expectComplaint(command + " --to html --language fr", "en or zh_CN");
     expectComplaint(command + " --to html --where 'kind == send'", "--where");

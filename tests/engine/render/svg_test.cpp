@@ -79,10 +79,8 @@ std::shared_ptr<trace::Trace> smallRun()
 
 TEST(Svg, SmallRunIsUnchanged)
 {
-    SvgOptions options;
-    options.palette = palette();
-    options.width = 600;
-    const auto svg = timelineSvg(smallRun(), options).value();
+    const auto svg =
+        toSvg(timelinePicture(smallRun(), {.width = 600}, SvgMeasure()).value(), palette());
     const std::string path = "tests/engine/render/small_run.svg";
     if (std::getenv("LIGHTCONE_REWRITE") != nullptr) {
         std::ofstream(std::string(LIGHTCONE_SOURCE_DIR) + "/" + path) << svg;
@@ -92,12 +90,13 @@ TEST(Svg, SmallRunIsUnchanged)
 
 TEST(Svg, IsWellFormedAndSaysItsColours)
 {
-    for (const auto shade : {ColorScheme::Dark, ColorScheme::Light}) {
-        SvgOptions options;
-        options.palette = palette(shade);
-        const auto svg = timelineSvg(sample::longRun(5, 3000), options).value();
+    const auto drawing = timelinePicture(sample::longRun(5, 3000), {}, SvgMeasure()).value();
+    for (const auto& [shade, background] :
+         {std::pair(ColorScheme::Dark, "#0F131A"), std::pair(ColorScheme::Light, "#F7F8FA"),
+          std::pair(ColorScheme::Paper, "#FFFFFF")}) {
+        const auto svg = toSvg(drawing, palette(shade));
         EXPECT_EQ(wrongWith(svg), "");
-        EXPECT_NE(svg.find(shade == ColorScheme::Dark ? "#0F131A" : "#F7F8FA"), std::string::npos);
+        EXPECT_TRUE(svg.contains(std::string("height=\"100%\" fill=\"") + background));
         EXPECT_NE(svg.find("n1 crashed"), std::string::npos);
     }
 }
@@ -134,13 +133,11 @@ TEST(Svg, EverySignCanBeWritten)
 
 TEST(Svg, RejectsEmptyRanges)
 {
-    SvgOptions options;
-    options.palette = palette();
-    const auto nothing = timelineSvg(std::make_shared<trace::Trace>(sample::about(2)), options);
+    const auto nothing =
+        timelinePicture(std::make_shared<trace::Trace>(sample::about(2)), {}, SvgMeasure());
     ASSERT_TRUE(nothing.has_error());
     EXPECT_EQ(nothing.error().message, "there is nothing to draw: the run has no events");
-    options.first = EventId(900);
-    ASSERT_TRUE(timelineSvg(smallRun(), options).has_error());
+    ASSERT_TRUE(timelinePicture(smallRun(), {.first = EventId(900)}, SvgMeasure()).has_error());
 }
 
 TEST(Palette, NamesTheTokenThatIsMissing)

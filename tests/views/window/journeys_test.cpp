@@ -3,7 +3,6 @@
 #include "engine/render/algorithm/step_rules.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/label.h"
-#include "engine/render/timeline/screen_figure.h"
 #include "engine/session/runner/recording.h"
 #include "tests/engine/real/cluster/wallet.h"
 #include "tests/support/layout_defects.h"
@@ -296,21 +295,6 @@ TEST_F(Journey, BackFromTheCardsRequestReturnsToTheCard)
     EXPECT_TRUE(waitUntil([&] { return links() != nullptr; }));
     EXPECT_THAT(visibleText(), HasSubstr("No majority"));
     EXPECT_EQ(run().cursor().instant(), time);
-}
-
-TEST_F(Journey, ADuelIsCopiedAndExported)
-{
-    buildDuel();
-    auto& clipboard = *QGuiApplication::clipboard();
-    clipboard.clear();
-    window().actions()["copyFigure"]->trigger();
-    EXPECT_TRUE(waitUntil([&] { return !clipboard.image().isNull(); }));
-    const common::theme::Theme theme;
-    EXPECT_EQ(allTexts(redrawScreenFigure(canvas().screenFigure(), true,
-                                          common::theme::FontMeasure(theme))),
-              allTexts(canvas().renderedTimeline()->drawing));
-    const auto events = run().eventCount();
-    EXPECT_EQ(session::openRecording(exportTrace().toStdString()).value().trace->size(), events);
 }
 
 TEST_F(Journey, ASavedSessionReopensWithItsModeAndBranches)

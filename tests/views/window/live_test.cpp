@@ -247,8 +247,7 @@ TEST_F(RealNodes, TheirExportsArePrivate)
     const QTemporaryDir files;
     const dialogs::exports::ExportOfferFactory make(theme, run);
     for (const auto& offer :
-         {make.eventsOffer(),
-          make.viewOffer({QStringLiteral("Lanes"), {}, render::SvgOptions{}})}) {
+         {make.eventsOffer(), make.handoutOffer([] { return render::SvgOptions(); })}) {
         dialogs::exports::ExportDialog dialog(theme, run, {offer}, std::nullopt, nullptr);
         dialog.setAttribute(Qt::WA_DeleteOnClose, false);
         const QSignalSpy written(&dialog, &dialogs::exports::ExportDialog::written);

@@ -104,31 +104,15 @@ TEST_F(MessageDiagramWindow, TheStripAppearsWithALoad)
     EXPECT_TRUE(showsStrip());
 }
 
-TEST_F(MessageDiagramWindow, CopiesWhatIsOnTheScreenWithOrWithoutClients)
+TEST_F(MessageDiagramWindow, CopiesTheVisibleRangeOnPaperWithOrWithoutClients)
 {
     start("cluster two_phase_commit\nrun 1ms\nrequest transact [write a 1, write b 1]\n",
           std::chrono::milliseconds(100));
-    QImage whole;
-    QImage again;
-    // The window's layout can still resize the canvas, and a picture has the size of the canvas.
-    for (QSize size; std::exchange(size, canvas().size()) != canvas().size();) {
-        settle();
-        whole = copyPicture();
-        again = copyPicture();
-    }
-    EXPECT_GT(whole.width(), canvas().width());
-    EXPECT_EQ(again, whole);
+    settle();
+    const auto whole = copyPicture();
+    EXPECT_EQ(whole.pixelColor(0, 0), QColor(Qt::white));
     window().actions()["copyClients"]->trigger();
-    EXPECT_NE(copyPicture(), whole);
-
-    const common::theme::Theme theme;
-    const common::theme::FontMeasure measure(theme);
-    const auto textsOf = [&](bool showsClients) {
-        return allTexts(redrawScreenFigure(canvas().screenFigure(), showsClients, measure));
-    };
-    EXPECT_EQ(textsOf(true), allTexts(canvas().renderedTimeline()->drawing));
-    EXPECT_THAT(textsOf(false),
-                testing::AllOf(testing::Contains("tm1"), testing::Not(testing::Contains("c1"))));
+    EXPECT_LT(copyPicture().height(), whole.height());
 }
 
 } // namespace

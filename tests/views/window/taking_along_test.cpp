@@ -179,7 +179,7 @@ TEST_F(TakingAlong, ExportListsAFewKindsFirstAndTheOthersOnDemand)
         return titles;
     };
     EXPECT_THAT(listed(),
-                testing::ElementsAre("All episodes", "Trace (.lightcone)", "Timeline",
+                testing::ElementsAre("All episodes", "Trace (.lightcone)", "Handout",
                                      testing::AnyOf("Playable page", "Web page"), "Events"));
     dialog.selectOffer("Events");
     EXPECT_EQ(dialog.findChild<QComboBox*>()->currentText(), "json");

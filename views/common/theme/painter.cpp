@@ -115,6 +115,12 @@ Painter::Painter(const Theme& theme)
     m_pointsPerPixel = m_faces[0].pointSizeF() / FontSize::body;
 }
 
+void Painter::setPalette(const render::Palette& palette)
+{
+    std::ranges::transform(palette.colors, m_colors.begin(),
+                           [](const Rgb& rgb) { return QColor(rgb.red, rgb.green, rgb.blue); });
+}
+
 QColor Painter::colorOf(ColorRole color, double opacity) const
 {
     auto colour = m_colors[static_cast<std::size_t>(color)];

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/render/drawing/drawing.h"
+#include "engine/render/drawing/palette.h"
 #include "views/common/theme/theme.h"
 
 #include <QColor>
@@ -23,6 +24,10 @@ class Painter
 {
 public:
     explicit Painter(const Theme& theme);
+
+    /// Replaces the theme's colours, for a picture that is not shown in the window. Call this
+    /// before painting anything.
+    void setPalette(const render::Palette& palette);
 
     /// Paints the drawing at its own size.
     void paint(QPainter& painter, const render::Drawing& drawing);

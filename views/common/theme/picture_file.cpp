@@ -1,5 +1,7 @@
 #include "views/common/theme/picture_file.h"
 
+#include "engine/render/drawing/svg.h"
+
 #include <QBuffer>
 #include <QFileInfo>
 #include <QImage>
@@ -26,8 +28,7 @@ Result<void> write(const QString& path, const QByteArray& bytes, FileAccess acce
                      access);
 }
 
-Result<void> writePng(const QString& path, QSizeF size, const PaintFunction& paint,
-                      FileAccess access)
+QImage imageOf(QSizeF size, const PaintFunction& paint)
 {
     QImage image((size * sharpness).toSize(), QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(sharpness);
@@ -35,8 +36,8 @@ Result<void> writePng(const QString& path, QSizeF size, const PaintFunction& pai
     QPainter painter(&image);
     paint(painter);
     painter.end();
-    QBuffer picture;
-    return image.save(&picture, "PNG") ? write(path, picture.data(), access) : cannotDraw(path);
+    setPhysicalWidth(image, size.width());
+    return image;
 }
 
 Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& paint,
@@ -57,6 +58,14 @@ Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& pai
     // Disable ligatures. SVG viewers choose the glyphs themselves, and would merge "==" into one.
     auto text = picture.data();
     text.replace(text.indexOf("<svg "), 5, "<svg style=\"font-variant-ligatures:none\" ");
+    // Qt names only the font that it has used, which a reader may not have.
+    for (const auto& [name, face] : {std::pair("Inter", render::Typeface::Ui),
+                                     std::pair("JetBrains Mono", render::Typeface::Data)}) {
+        const auto attribute = [](QByteArrayView value) -> QByteArray {
+            return "font-family=\"" + value.toByteArray() + '"';
+        };
+        text.replace(attribute(name), attribute(render::svgFontFamiliesOf(face)));
+    }
     return write(path, text, access);
 }
 
@@ -82,6 +91,21 @@ Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintF
     return painter.end() ? write(path, picture.data(), access) : cannotDraw(path);
 }
 
+void setPhysicalWidth(QImage& image, double width)
+{
+    constexpr double metresPerInch = 0.0254;
+    const int dotsPerMetre =
+        qRound(image.width() / std::max(width, 1.0) * dotsPerInch / metresPerInch);
+    image.setDotsPerMeterX(dotsPerMetre);
+    image.setDotsPerMeterY(dotsPerMetre);
+}
+
+Result<void> writePng(const QString& path, const QImage& image, FileAccess access)
+{
+    QBuffer picture;
+    return image.save(&picture, "PNG") ? write(path, picture.data(), access) : cannotDraw(path);
+}
+
 bool isPictureExtension(const QString& ending)
 {
     return ending == QStringLiteral("svg") || ending == QStringLiteral("png")
@@ -93,7 +117,7 @@ Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction&
 {
     const auto ending = QFileInfo(path).suffix().toLower();
     if (ending == QStringLiteral("png")) {
-        return writePng(path, size, paint, access);
+        return writePng(path, imageOf(size, paint), access);
     }
     if (ending == QStringLiteral("pdf")) {
         return writePdf(path, size, {paint}, access);

@@ -8,6 +8,7 @@
 #include <functional>
 #include <vector>
 
+class QImage;
 class QPainter;
 
 namespace lightcone::common::theme {
@@ -23,6 +24,13 @@ Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction&
 /// Writes a PDF with one page of the given size for each picture.
 Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages,
                       FileAccess = FileAccess::Ordinary);
+
+/// Records in the image how large it is on paper: `width` pixels at 96 pixels per inch, as in an
+/// SVG and a PDF. Call this after painting, because the resolution also scales fonts.
+void setPhysicalWidth(QImage& image, double width);
+
+/// Writes an image as PNG.
+Result<void> writePng(const QString& path, const QImage& image, FileAccess);
 
 /// Returns true for "svg", "png" and "pdf".
 bool isPictureExtension(const QString& ending);

@@ -44,7 +44,12 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
           theme, run, [this] { return makeJob(); }, this))
     , m_form(new QFormLayout)
     , m_format(new QComboBox(this))
+    , m_title(new QLineEdit(this))
+    , m_content(new QComboBox(this))
     , m_range(new QComboBox(this))
+    , m_partsRow(new QHBoxLayout)
+    , m_firstPart(new QComboBox(this))
+    , m_lastPart(new QComboBox(this))
     , m_filter(new QLineEdit(this))
     , m_solutions(new QCheckBox(tr("Include the solutions to tasks"), this))
     , m_path(new QLineEdit(this))
@@ -86,7 +91,7 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     layout->setSpacing(Space::medium);
     layout->addLayout(both, 1);
     layout->addWidget(makeButtons());
-    resize(1060, 680);
+    resize(1120, 700);
 
     m_tick.setInterval(50);
     connect(&m_tick, &QTimer::timeout, this,
@@ -101,7 +106,14 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
             }
         },
         Qt::QueuedConnection);
+    connect(&run, &common::run::RunView::branchChanged, this, &ExportDialog::showRangeParts);
     connect(&run, &common::run::RunView::selectionChanged, m_preview, &ExportPreview::invalidate);
+    connect(m_preview, &ExportPreview::defaultTitleFound, this, [this](const QString& title) {
+        if (!m_title->isModified() && m_title->text() != title) {
+            m_title->setText(title);
+            m_title->setCursorPosition(0);
+        }
+    });
     connect(&run, &common::run::RunView::opened, this,
             &QWidget::close); // The offers belong to the previous run, so the dialog closes.
     addOffers(std::move(offers));
@@ -110,13 +122,40 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
 void ExportDialog::buildForm()
 {
     m_form->addRow(tr("Format"), m_format);
-    m_range->addItems(
-        {tr("The whole run"), tr("The timeline's visible range"), tr("Around the cursor")});
+    m_title->setObjectName(QStringLiteral("title"));
+    m_title->setPlaceholderText(tr("no title"));
+    m_form->addRow(tr("Title"), m_title);
+    m_content->setObjectName(QStringLiteral("content"));
+    m_content->addItems({tr("Messages"), tr("Messages and board"), tr("Board only")});
+    m_form->addRow(tr("Content"), m_content);
+    m_range->setObjectName(QStringLiteral("range"));
+    m_range->addItem(tr("The whole run"), static_cast<int>(Range::All));
+    m_range->addItem(tr("The timeline's visible range"), static_cast<int>(Range::Visible));
+    m_range->addItem(tr("Around the cursor"), static_cast<int>(Range::Around));
     if (m_run.selection().innerRange()) {
-        m_range->addItem(tr("The selection"));
-        m_range->setCurrentIndex(static_cast<int>(Range::Selected));
+        m_range->addItem(tr("The selection"), static_cast<int>(Range::Selected));
+        m_range->setCurrentIndex(m_range->count() - 1);
     }
     m_form->addRow(tr("Range"), m_range);
+    m_firstPart->setObjectName(QStringLiteral("firstPart"));
+    m_firstPart->setAccessibleName(tr("From"));
+    m_lastPart->setObjectName(QStringLiteral("lastPart"));
+    m_lastPart->setAccessibleName(tr("to"));
+    m_partsRow->addWidget(m_firstPart, 1);
+    m_partsRow->addWidget(new QLabel(tr("to"), this));
+    m_partsRow->addWidget(m_lastPart, 1);
+    m_form->addRow(tr("From"), m_partsRow);
+    for (auto* list : {m_firstPart, m_lastPart}) {
+        list->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        list->setMaxVisibleItems(20);
+        // The end that the user moves pushes the other end along.
+        connect(list, &QComboBox::currentIndexChanged, this, [this, list](int index) {
+            if (m_firstPart->currentIndex() > m_lastPart->currentIndex()) {
+                (list == m_firstPart ? m_lastPart : m_firstPart)->setCurrentIndex(index);
+            }
+            m_preview->invalidate();
+        });
+    }
     m_filter->setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
     m_filter->setPlaceholderText(tr("all events; for example: kind == drop"));
     new common::run::QueryCompleter(*m_filter, m_run, analysis::query::Scope::Events);
@@ -132,7 +171,9 @@ void ExportDialog::buildForm()
     m_form->addRow(tr("File"), row);
     connect(browse, &QPushButton::clicked, this, &ExportDialog::browse);
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportDialog::showFormat);
-    connect(m_range, &QComboBox::currentIndexChanged, m_preview, &ExportPreview::invalidate);
+    connect(m_title, &QLineEdit::textEdited, m_preview, &ExportPreview::invalidate);
+    connect(m_content, &QComboBox::currentIndexChanged, m_preview, &ExportPreview::invalidate);
+    connect(m_range, &QComboBox::currentIndexChanged, this, &ExportDialog::showRangeParts);
     connect(m_filter, &QLineEdit::textChanged, m_preview, &ExportPreview::invalidate);
 }
 
@@ -242,11 +283,59 @@ void ExportDialog::showOffer()
     m_format->setCurrentText(before);
     m_text->setText(selectedOffer().text);
     m_form->setRowVisible(m_format, m_format->count() > 1);
+    m_title->setText({});
+    m_form->setRowVisible(m_title, selectedOffer().takesTitle);
+    m_form->setRowVisible(m_content, selectedOffer().takesBoard);
     m_form->setRowVisible(m_range, selectedOffer().takesRange);
+    listRangeUnits();
     m_form->setRowVisible(m_filter, selectedOffer().takesFilter);
     m_form->setRowVisible(m_solutions, selectedOffer().takesSolutions);
     m_copy->setVisible(selectedOffer().canBeCopied);
     showFormat();
+}
+
+ExportDialog::Range ExportDialog::range() const
+{
+    return selectedOffer().takesRange ? static_cast<Range>(m_range->currentData().toInt())
+                                      : Range::All;
+}
+
+void ExportDialog::listRangeUnits()
+{
+    constexpr int firstUnit = static_cast<int>(Range::FirstUnit);
+    const QSignalBlocker quiet(m_range);
+    if (m_range->currentData().toInt() >= firstUnit) {
+        m_range->setCurrentIndex(0);
+    }
+    while (m_range->itemData(1).toInt() >= firstUnit) {
+        m_range->removeItem(1);
+    }
+    for (int i = 0; const auto& unit : selectedOffer().rangeUnits) {
+        m_range->insertItem(1 + i, unit.title, firstUnit + i);
+        ++i;
+    }
+    showRangeParts();
+}
+
+void ExportDialog::showRangeParts()
+{
+    const int unit = static_cast<int>(range()) - static_cast<int>(Range::FirstUnit);
+    m_parts.clear();
+    if (unit >= 0 && m_run.trace()) {
+        m_parts = selectedOffer().rangeUnits.at(static_cast<std::size_t>(unit)).listParts();
+    }
+    QStringList titles;
+    for (const auto& part : m_parts) {
+        titles << QStringLiteral("%1 · %2").arg(titles.size() + 1).arg(q(part.title));
+    }
+    for (auto* list : {m_firstPart, m_lastPart}) {
+        const QSignalBlocker quiet(list);
+        list->clear();
+        list->addItems(titles);
+        list->setCurrentIndex(list == m_firstPart ? 0 : list->count() - 1);
+    }
+    m_form->setRowVisible(m_partsRow, !m_parts.empty());
+    m_preview->invalidate();
 }
 
 void ExportDialog::showFormat()
@@ -272,18 +361,29 @@ Result<ExportOptions> ExportDialog::exportOptions() const
 {
     constexpr std::uint64_t around = 500;
     const auto& trace = m_run.trace();
-    const auto range =
-        selectedOffer().takesRange ? static_cast<Range>(m_range->currentIndex()) : Range::All;
+    const auto range = this->range();
     ExportOptions choice{format(), EventId(1), EventId(m_run.eventCount()), range == Range::All};
     choice.solutions = !selectedOffer().takesSolutions || m_solutions->isChecked();
+    if (selectedOffer().takesTitle && m_title->isModified()) {
+        choice.title = m_title->text().trimmed().toStdString();
+    }
+    if (selectedOffer().takesBoard) {
+        choice.content = static_cast<explain::episodes::HandoutContent>(m_content->currentIndex());
+    }
     auto times = range == Range::Visible ? m_visible : std::nullopt;
     if (const auto selected = m_run.selection().innerRange();
         selected && range == Range::Selected) {
         times.emplace(selected->from, selected->to);
     }
     if (times && trace) {
-        choice.first = EventId(eventAt(*trace, times->first - Duration(1)).value + 1);
-        choice.last = std::min(choice.last, eventAt(*trace, times->second));
+        limitToTimes(choice, *trace, times->first, times->second);
+    } else if (range >= Range::FirstUnit) {
+        const auto whole = m_parts.empty() ? render::FigurePart{EventId(1), {}}
+                                           : explain::episodes::rangeOfParts(std::span(
+                                                 m_parts.begin() + m_firstPart->currentIndex(),
+                                                 m_parts.begin() + m_lastPart->currentIndex() + 1));
+        choice.first = whole.first;
+        choice.last = std::min(choice.last, whole.last);
     } else if (range == Range::Around) {
         const auto here = m_run.cursor().event().value;
         choice.first = EventId(here > around ? here - around : 1);

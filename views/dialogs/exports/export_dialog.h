@@ -16,6 +16,7 @@
 #include <vector>
 
 class QFormLayout;
+class QHBoxLayout;
 class QListWidget;
 class QToolButton;
 
@@ -40,6 +41,11 @@ public:
     /// Selects the offer with the given title. An uncommon offer brings all offers into the list.
     void selectOffer(const QString& title);
 
+    [[nodiscard]] QString offerTitle() const { return selectedOffer().title; }
+    /// Selects the format with the given title, if the selected offer has it.
+    void selectFormat(const QString& title) { m_format->setCurrentText(title); }
+    [[nodiscard]] QString formatTitle() const { return format().title; }
+
     /// Sets the suggested file name, without its extension.
     void suggestFileName(const QString& path);
     void suggestFilter(const QString& query) { m_filter->setText(query); }
@@ -52,13 +58,19 @@ signals:
     void copied();
 
 private:
-    enum class Range : std::uint8_t { All, Visible, Around, Selected };
+    /// The data of the ranges' list items. FirstUnit + i stands for the offer's RangeUnit i.
+    enum class Range : std::uint8_t { All, Visible, Around, Selected, FirstUnit };
 
     void buildForm();
     QWidget* makeButtons();
     void showAllOffers(bool all);
     void showOffer();
     void showFormat();
+    void listRangeUnits();
+    /// Lists the choices or rounds if the range is selected by them, and hides both lists
+    /// otherwise.
+    void showRangeParts();
+    [[nodiscard]] Range range() const;
     void browse();
     void write();
     void copy();
@@ -85,7 +97,13 @@ private:
     ExportPreview* m_preview;
     QFormLayout* m_form;
     QComboBox* m_format;
+    QLineEdit* m_title;
+    QComboBox* m_content;
     QComboBox* m_range;
+    QHBoxLayout* m_partsRow;
+    QComboBox* m_firstPart;
+    QComboBox* m_lastPart;
+    std::vector<render::FigurePart> m_parts;
     QLineEdit* m_filter;
     QCheckBox* m_solutions;
     QLineEdit* m_path;

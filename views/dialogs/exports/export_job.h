@@ -22,14 +22,19 @@ struct ExportOutput
     std::string text{};
     QString warning{};
     QImage image{}; ///< set by withPreviewImage()
+    std::string defaultTitle{}; ///< what a figure is called unless the user names it
+    bool isForPaper = false; ///< true if the pages are white, whatever the window's theme
 };
 
 /// A job runs on another thread, so it must own all data that it reads.
 using ExportJob = std::function<Result<ExportOutput>(const Progress&)>;
 
+constexpr double maxImageWidth = 8'000;
+
 /// Wraps the job so that it also paints its first pages, one below the other, into an image that is
 /// at most `width` pixels wide.
-ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme, double width = 8000);
+ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme,
+                           double width = maxImageWidth);
 
 /// Puts the image on the clipboard, or else the text as a Mermaid block of Markdown.
 void copyToClipboard(const ExportOutput& product);

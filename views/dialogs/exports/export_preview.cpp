@@ -88,6 +88,9 @@ void ExportPreview::startJob()
 void ExportPreview::showOutput(const Result<ExportOutput>& product)
 {
     constexpr std::size_t maxShown = 20'000; // bytes
+    if (product) {
+        emit defaultTitleFound(q(product->defaultTitle));
+    }
     if (!product) {
         m_picture->setText(common::run::errorText(product.error()));
     } else if (product->image.isNull()) {

@@ -28,6 +28,10 @@ public:
         return m_runningJob == nullptr && !m_debounceTimer.isActive();
     }
 
+signals:
+    /// The preview shows a figure that has this title unless the user names it.
+    void defaultTitleFound(const QString& title);
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
 

@@ -54,11 +54,11 @@ struct RunCapture
 using FigureFinder = std::function<Result<FigureList>(const RunCapture&, const Progress&)>;
 
 ExportJob figureJob(const common::theme::Theme& theme, const RunCapture& run,
-                    const FileFormat& format, const FigureFinder& find)
+                    const ExportOptions& choice, const FigureFinder& find)
 {
     return [=, measure = std::make_shared<common::theme::FontMeasure>(theme)](
                const Progress& progress) -> Result<ExportOutput> {
-        const auto figures = find(run, progress);
+        auto figures = find(run, progress);
         if (progress.cancelled()) {
             return fail("cancelled");
         }
@@ -67,10 +67,16 @@ ExportJob figureJob(const common::theme::Theme& theme, const RunCapture& run,
         }
         const auto imprint = explain::episodes::provenanceOf(run.trace->about(), run.scenario,
                                                              run.version, run.vocabulary);
-        if (format.extension != ExportOfferFactory::mermaidFormat().extension) {
-            return ExportOutput{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
+        ExportOutput product{.isForPaper = true};
+        if (figures->size() == 1) {
+            auto& title = figures->front().title;
+            product.defaultTitle = std::exchange(title, choice.title.value_or(title));
         }
-        ExportOutput product{.text = explain::episodes::mermaidOf(*figures, imprint)};
+        if (choice.format.extension != ExportOfferFactory::mermaidFormat().extension) {
+            product.pages.push_back(explain::episodes::drawFigures(*figures, imprint, *measure));
+            return product;
+        }
+        product.text = explain::episodes::mermaidOf(*figures, imprint);
         if (product.text.size() > trace::formats::maxMermaidCharacters) {
             product.warning = ExportOfferFactory::tr(
                 "Exported, but Mermaid may reject a diagram of this length. Try a shorter range.");
@@ -126,9 +132,9 @@ std::optional<ExportOffer> ExportOfferFactory::selectionOffer() const
             : m_run.selection().episode() ? tr("The selected episode")
                                           : tr("The selected incident"),
         tr("A summary and the messages, with long waits shortened and repeats collapsed."));
-    offer.isCommon = offer.isSuggested = true;
+    offer.isCommon = offer.isSuggested = offer.takesTitle = true;
     offer.prepare = [*this, find, run = RunCapture(m_run)](const ExportOptions& choice) {
-        return figureJob(m_theme, run, choice.format, find);
+        return figureJob(m_theme, run, choice, find);
     };
     return offer;
 }
@@ -140,7 +146,7 @@ ExportOffer ExportOfferFactory::allEpisodesOffer() const
         tr("One diagram per episode. To export only one, select an episode or a request first."));
     offer.isCommon = offer.takesRange = true;
     offer.prepare = [*this](const ExportOptions& choice) {
-        return figureJob(m_theme, RunCapture(m_run), choice.format,
+        return figureJob(m_theme, RunCapture(m_run), choice,
                          [first = choice.first, last = choice.last](const RunCapture& run,
                                                                     const Progress& progress) {
                              const auto builder = run.read(progress);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/timeline/timeline_svg.h"
+#include "engine/explain/episodes/figure/handout.h"
 #include "views/common/run/run_view.h"
 #include "views/dialogs/exports/export_job.h"
 
@@ -29,6 +29,15 @@ struct ExportOptions
     std::string filter{}; ///< a query; empty: all events
     bool solutions = true;
     std::string path{}; ///< empty for a preview, which may contain only the beginning
+    std::optional<std::string> title{}; ///< nullopt unless the user has edited the title
+    explain::episodes::HandoutContent content{};
+};
+
+/// A way to select a range by its first and last part, such as by rounds.
+struct RangeUnit
+{
+    QString title; ///< "Rounds"
+    std::function<std::vector<render::FigurePart>()> listParts;
 };
 
 /// One thing that can be exported.
@@ -41,6 +50,8 @@ struct ExportOffer
     bool takesRange = false;
     bool takesFilter = false;
     bool takesSolutions = false;
+    bool takesTitle = false;
+    bool takesBoard = false;
     bool canBeCopied = false;
     bool isSuggested = false; ///< true if the dialog selects the offer when it is added
     bool isCommon = false; ///< true if the dialog lists the offer before the user asks for more
@@ -51,6 +62,7 @@ struct ExportOffer
     /// Set for exports that only the GUI thread can write. `prepare` then produces only the
     /// preview.
     std::function<Result<void>(const QString& path)> write{};
+    std::vector<RangeUnit> rangeUnits{};
 };
 
 /// A view that can be exported as a picture.
@@ -58,8 +70,6 @@ struct ExportableView
 {
     QString title;
     std::function<render::Drawing()> draw;
-    /// Set for a timeline, which is drawn again for the chosen range and filter.
-    std::optional<render::SvgOptions> timeline{};
 };
 
 /// Creates the export offers for the open run. The offers may outlive the factory.
@@ -84,6 +94,13 @@ public:
     [[nodiscard]] ExportJob namedFigureJob(const std::string& request,
                                            const std::string& episode) const;
 
+    /// `timelineOptions` returns what the timeline currently hides, and its axis.
+    [[nodiscard]] ExportOffer
+    handoutOffer(std::function<render::SvgOptions()> timelineOptions) const;
+    [[nodiscard]] ExportJob handoutJob(render::SvgOptions timeline, const ExportOptions&) const;
+    /// Returns true if the user has made most of the run by manual stepping.
+    [[nodiscard]] bool isSteppedRun() const;
+
     [[nodiscard]] ExportOffer viewOffer(const ExportableView& shown) const;
     [[nodiscard]] ExportOffer eventsOffer() const;
     [[nodiscard]] ExportOffer recordingOffer(Write write) const;
@@ -106,6 +123,9 @@ private:
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
 };
+
+/// Narrows the options' range to the events between two instants.
+void limitToTimes(ExportOptions&, const trace::Trace&, Instant from, Instant to);
 
 /// Returns the scenario that reproduces the run with its actions, or an empty string if there is
 /// none.

@@ -126,7 +126,6 @@ public:
 
     /// Returns the options with which an exported picture matches this view.
     [[nodiscard]] render::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
-    [[nodiscard]] render::ScreenFigure screenFigure() const { return m_content.screenFigure(); }
     [[nodiscard]] render::HitTarget subjectAt(QPointF at) const
     {
         return m_hitTester.subjectAt(at);

@@ -12,6 +12,8 @@
 #include "views/window/parts/notice_bar.h"
 #include "views/window/stage/filter_bar.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QPointer>
 
 #include <algorithm>
@@ -52,8 +54,11 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
 {
     m_shared.run.catchUp();
     const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run);
-    std::vector offers{make.allEpisodesOffer(), make.eventsOffer()};
-    if (auto selected = make.selectionOffer()) {
+    const auto& canvas = m_panels.timeline().canvas();
+    std::vector offers{make.handoutOffer([&canvas] { return canvas.pictureOptions(); }),
+                       make.allEpisodesOffer(), make.eventsOffer()};
+    auto selected = make.selectionOffer();
+    if (selected) {
         offers.insert(offers.begin(), std::move(*selected));
     }
     for (const auto& view : m_panels.exportViews()) {
@@ -71,14 +76,14 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
         return done ? Result<void>() : done.error();
     }));
     std::ranges::move(m_panels.exportOffers(), std::back_inserter(offers));
-    const auto& scale = m_panels.timeline().canvas().scale();
+    const auto& scale = canvas.scale();
     auto* dialog =
         new dialogs::exports::ExportDialog(m_shared.theme, m_shared.run, std::move(offers),
                                            std::pair(scale.first, scale.last()), &m_window);
     connect(dialog, &dialogs::exports::ExportDialog::copied, this, [this] {
         m_panels.notice().showInfo(FigureCommands::tr("Copied the diagram to the clipboard."));
     });
-    dialog->suggestFileName(suggestedFile(m_files.path()));
+    useRememberedChoices(*dialog, selected.has_value());
     connect(dialog, &dialogs::exports::ExportDialog::written, this, [this](const QString& path) {
         m_panels.notice().showInfo(tr("Exported to %1.").arg(path));
     });
@@ -88,6 +93,26 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
     }
     dialog->show();
     return *dialog;
+}
+
+void ExportCommands::useRememberedChoices(dialogs::exports::ExportDialog& dialog, bool hasSelection)
+{
+    const auto last = m_shared.settings.lastExport();
+    if (!hasSelection) {
+        dialog.selectOffer(last.kind);
+    }
+    dialog.selectFormat(last.format);
+    const QFileInfo file(suggestedFile(m_files.path()));
+    const bool hasFolder = !last.folder.isEmpty() && QFileInfo(last.folder).isDir();
+    dialog.suggestFileName(hasFolder ? QDir(last.folder).filePath(file.fileName())
+                                     : file.filePath());
+    const auto remember = [this, &dialog](const QString& folder) {
+        m_shared.settings.setLastExport({dialog.offerTitle(), dialog.formatTitle(), folder});
+    };
+    connect(&dialog, &dialogs::exports::ExportDialog::written, this,
+            [remember](const QString& path) { remember(QFileInfo(path).absolutePath()); });
+    connect(&dialog, &dialogs::exports::ExportDialog::copied, this,
+            [remember, last] { remember(last.folder); });
 }
 
 void ExportCommands::askExportOfPlayablePage()

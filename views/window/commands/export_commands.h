@@ -39,6 +39,8 @@ public:
 
 private:
     dialogs::exports::ExportDialog& askExport();
+    /// Begins where the last export ended, and stores the choices of the next export.
+    void useRememberedChoices(dialogs::exports::ExportDialog& dialog, bool hasSelection);
 
     WindowContext m_shared;
     ActionRegistry& m_actions;

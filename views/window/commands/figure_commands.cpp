@@ -1,17 +1,12 @@
 #include "views/window/commands/figure_commands.h"
 
-#include "engine/explain/episodes/figure/provenance.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
-#include "views/common/theme/text.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
-
-#include <fmt/ranges.h>
 
 namespace lightcone::window {
 
@@ -74,37 +69,32 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
     return event->isAccepted();
 }
 
-/// Returns a job that exports the timeline as it is shown. The figure gets the scenario's title, or
-/// else the protocol's title.
-dialogs::exports::ExportJob FigureCommands::screenJob() const
+/// Returns a job for the handout of all choices, or else of the range that the timeline shows.
+dialogs::exports::ExportJob FigureCommands::timelineJob() const
 {
     const auto& shown = m_canvas.renderedTimeline();
-    auto figure = m_canvas.screenFigure();
-    if (!shown || shown->trace != figure.trace) {
+    const auto trace = m_shared.run.trace();
+    if (!shown || shown->trace != trace) {
         return {};
     }
-    const auto& about = figure.trace->about();
-    const auto parts = explain::episodes::provenancePartsOf(
-        about, about.scenario, QCoreApplication::applicationVersion().toStdString(),
-        figure.options.vocabulary);
-    figure.options.showsNotes = m_withNotes->isChecked();
-    const bool showsClients = m_withClients->isChecked();
-    const bool isAsShown = shown->isOverview || (showsClients && figure.options.showsNotes);
-    return [=, measure = std::make_shared<common::theme::FontMeasure>(m_shared.theme)](
-               const Progress&) {
-        auto drawing =
-            isAsShown ? shown->drawing : redrawScreenFigure(figure, showsClients, *measure);
-        const auto subtitle = fmt::to_string(fmt::join(parts.begin() + 1, parts.end(), " · "));
-        return Result<dialogs::exports::ExportOutput>(dialogs::exports::ExportOutput{
-            {withTitle(std::move(drawing), parts.front(), subtitle, *measure)}});
-    };
+    const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run);
+    dialogs::exports::ExportOptions range{.last = EventId(m_shared.run.eventCount())};
+    if (!make.isSteppedRun()) {
+        limitToTimes(range, *trace, m_canvas.scale().first, m_canvas.scale().last());
+    }
+    auto timeline = m_canvas.pictureOptions();
+    timeline.showsClients = m_withClients->isChecked();
+    timeline.timelineOptions.showsNotes = m_withNotes->isChecked();
+    // A picture of idle time has no event, so it shows the last event before that time.
+    range.first = std::min(range.first, range.last);
+    return make.handoutJob(std::move(timeline), range);
 }
 
 void FigureCommands::copy(const dialogs::exports::FileFormat& format)
 {
     const auto offer =
         dialogs::exports::ExportOfferFactory(m_shared.theme, m_shared.run).selectionOffer();
-    auto job = offer ? offer->prepare({format}) : screenJob();
+    auto job = offer ? offer->prepare({format}) : timelineJob();
     if (!job) {
         return;
     }

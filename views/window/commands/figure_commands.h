@@ -9,7 +9,7 @@
 
 namespace lightcone::window {
 
-/// Copies the selected request or episode as a figure, or else the timeline as it is on the screen.
+/// Copies the selected request or episode as a figure, or else the timeline as a handout.
 class FigureCommands final : public QObject
 {
     Q_OBJECT
@@ -27,7 +27,7 @@ protected:
 
 private:
     void copy(const dialogs::exports::FileFormat& format);
-    [[nodiscard]] dialogs::exports::ExportJob screenJob() const;
+    [[nodiscard]] dialogs::exports::ExportJob timelineJob() const;
 
     WindowContext m_shared;
     const QWidget& m_requests;

@@ -4,11 +4,13 @@
 #include "views/dialogs/exports/export_preview.h"
 
 #include <QApplication>
+#include <QClipboard>
 #include <QFile>
 #include <QImage>
 #include <QListWidget>
 #include <QMessageBox>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -50,10 +52,10 @@ protected:
         dialog = std::make_unique<ExportDialog>(
             theme, run,
             std::vector{make.viewOffer(view),
-                        make.viewOffer({QStringLiteral("Lanes"), {}, render::SvgOptions{}}),
-                        make.eventsOffer()},
+                        make.handoutOffer([] { return render::SvgOptions(); }), make.eventsOffer()},
             std::pair(Instant{}, cursor.instant()), nullptr);
         dialog->setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog->selectOffer("Timeline");
         dialog->show();
     }
 
@@ -212,12 +214,66 @@ TEST_F(ExportTest, WritesAPictureOfAView)
 TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
 {
     run.trace()->annotations().put({EventId(run.eventCount()), {}, "finally"});
-    chooseOffer("Lanes", "SVG");
+    chooseOffer("Handout", "SVG");
     EXPECT_TRUE(written(QStringLiteral("whole.svg")).contains("finally"));
     choose(QStringLiteral("The timeline's visible range"));
     const auto part = written(QStringLiteral("part.svg"));
     EXPECT_TRUE(part.contains("n3"));
     EXPECT_FALSE(part.contains("finally"));
+}
+
+TEST_F(ExportTest, AHandoutIsWhiteAndHasOnePhysicalSizeInEveryFormat)
+{
+    theme.setMode(common::theme::ThemeMode::Dark);
+    chooseOffer("Handout", "SVG");
+    const auto inchesIn = [](const QByteArray& file, const char* pattern, double perInch) {
+        const auto match = QRegularExpression(pattern).match(QString::fromLatin1(file));
+        return QSizeF(match.captured(1).toDouble(), match.captured(2).toDouble()) / perInch;
+    };
+    const auto svg = written("figure.svg");
+    const auto inches = inchesIn(svg, R"re(<svg [^>]*width="([\d.]+)" height="([\d.]+)")re", 96);
+    ASSERT_GT(inches.width(), 4);
+    EXPECT_LT(inches.width(), 11.7) << "A4";
+    EXPECT_TRUE(svg.contains("fill=\"#FFFFFF\"") && svg.contains("sans-serif\""));
+    EXPECT_EQ(inchesIn(written("figure.pdf"), R"(/MediaBox \[0 0 ([\d.]+) ([\d.]+)\])", 72),
+              inches);
+
+    const auto png = QImage::fromData(written("figure.png"));
+    EXPECT_NEAR(png.width() / (0.0254 * png.dotsPerMeterX()), inches.width(), 0.01);
+    EXPECT_NEAR(png.height() / (0.0254 * png.dotsPerMeterY()), inches.height(), 0.01);
+    EXPECT_EQ(png.pixelColor(0, 0), QColor(Qt::white));
+
+    auto& clipboard = *QGuiApplication::clipboard();
+    clipboard.clear();
+    dialog->findChild<QPushButton*>("copy")->click();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return !clipboard.image().isNull(); }));
+    EXPECT_EQ(clipboard.image().dotsPerMeterX(), png.dotsPerMeterX());
+    EXPECT_EQ(clipboard.image().convertToFormat(QImage::Format_RGB32),
+              png.convertToFormat(QImage::Format_RGB32));
+}
+
+TEST_F(ExportTest, AHandoutsTitleFollowsItsRangeUntilTheUserEditsIt)
+{
+    chooseOffer("Handout", "SVG");
+    auto& title = *dialog->findChild<QLineEdit*>("title");
+    auto& first = *dialog->findChild<QComboBox*>("firstPart");
+    choose("Rounds");
+    ASSERT_GE(first.count(), 3);
+    EXPECT_FALSE(previewed<QLabel>().pixmap().isNull());
+    const auto ofWholeRun = title.text();
+    first.setCurrentIndex(first.count() - 1);
+    EXPECT_FALSE(previewed<QLabel>().pixmap().isNull());
+    EXPECT_NE(title.text(), ofWholeRun);
+    EXPECT_TRUE(title.text().contains("x=1"));
+
+    title.selectAll();
+    QTest::keyClicks(&title, "Exercise <3>");
+    choose("Messages and board");
+    EXPECT_FALSE(previewed<QLabel>().pixmap().isNull());
+    const auto svg = written("round.svg");
+    EXPECT_TRUE(svg.contains(">Exercise &lt;3&gt;<"));
+    EXPECT_TRUE(svg.contains(">AppendEntries x=1<") && svg.contains(">Logs<"));
+    EXPECT_FALSE(svg.contains("RequestVote"));
 }
 
 TEST_F(ExportTest, WritesAWebPageAndAPdfOfTheEpisodes)
@@ -278,7 +334,7 @@ TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
         rows << list().item(row)->text();
     }
     EXPECT_EQ(rows.join(", ").toStdString(),
-              "FOR A TICKET, Report, PICTURES, Timeline, Lanes, Nodes and board, One slide, FOR "
+              "FOR A TICKET, Report, PICTURES, Timeline, Handout, Nodes and board, One slide, FOR "
               "TEACHING, Playable page, Web page, Slides, FOR OTHER PROGRAMS, Events");
     dialog->selectOffer("Report");
     while (list().currentItem()->text() != "Events") {

@@ -112,15 +112,6 @@ render::SvgOptions DiagramContent::svgOptions() const
             .axis = m_mode.showsSteps() ? render::FigureAxis::Automatic : render::FigureAxis::Time};
 }
 
-render::ScreenFigure DiagramContent::screenFigure() const
-{
-    auto request = renderRequest();
-    auto options = shownOptions();
-    options.reservedClientLanes = request.options.reservedClientLanes;
-    return {request.trace,           request.last,       request.scale,
-            std::move(request.view), std::move(options), std::move(request.hidden)};
-}
-
 RenderRequest DiagramContent::renderRequest() const
 {
     RenderRequest request;

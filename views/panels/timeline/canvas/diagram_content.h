@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/timeline/screen_figure.h"
+#include "engine/render/timeline/steps.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "views/common/run/trace_scoped.h"
 #include "views/panels/timeline/canvas/folding.h"
@@ -47,7 +47,6 @@ public:
     /// Returns the options with the lanes and groups of the picture that is shown.
     [[nodiscard]] render::TimelineOptions shownOptions() const;
     [[nodiscard]] render::SvgOptions svgOptions() const;
-    [[nodiscard]] render::ScreenFigure screenFigure() const;
 
     /// Returns the request for the next picture. The caller adds the painter, the version and the
     /// serial number.

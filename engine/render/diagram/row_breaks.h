@@ -1,0 +1,23 @@
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+namespace lightcone::render {
+
+/// A step of a diagram that is laid out in one long row, and what a break before the step would
+/// cut.
+struct BreakCandidate
+{
+    double left = 0;
+    double right = 0; ///< includes the lost messages, labels and idle time that belong to the step
+    std::size_t cutArrows = 0;
+    std::size_t cutRounds = 0;
+};
+
+/// Returns the steps that begin the second and later rows. No other division into as many rows of
+/// at most `maxWidth` cuts fewer arrows. A step that is wider than that gets a row of its own.
+std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate>, double maxWidth);
+
+} // namespace lightcone::render

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "engine/render/timeline/steps_parts.h"
+
+namespace lightcone::render {
+
+/// What an exported message diagram shows.
+struct FigureContent
+{
+    TimelineOptions options{}; ///< with the lanes that the figure needs
+    MessageDiagram diagram{};
+    bool showsTimes = false;
+    bool omitsRoutineMessages = false;
+};
+
+/// Selects the lanes, steps, arrows and rounds of a figure. Returns nullopt if the range has more
+/// events than the figure allows.
+std::optional<FigureContent> figureContentOf(const TimelineIndex&, const StepFigure&,
+                                             const TimelineOptions&, const TextMeasure&);
+
+/// Returns the key to the symbols that the figure uses, in lines of at most that width. The drawing
+/// is empty if the figure needs no key.
+Drawing drawFigureKey(const FigureContent&, double width, const TextMeasure&);
+
+} // namespace lightcone::render

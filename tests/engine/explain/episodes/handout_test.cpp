@@ -1,0 +1,235 @@
+// Handouts, judged by their drawings alone.
+
+#include "engine/explain/episodes/figure/handout.h"
+#include "engine/render/drawing/page.h"
+#include "engine/render/drawing/svg.h"
+#include "tests/engine/render/diagram_defects.h"
+#include "tests/resources/words.h"
+#include "tests/support/random_runs.h"
+
+#include <gmock/gmock.h>
+
+namespace lightcone::explain::episodes::handout_test {
+namespace {
+
+using testing::Contains;
+using testing::Each;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::IsSupersetOf;
+using testing::Not;
+
+Handout handoutOf(const session::Recording& run, HandoutOptions options = {})
+{
+    options.timeline.timelineOptions.states = run.states;
+    return drawHandout(run.trace, std::move(options), render::SvgMeasure()).value();
+}
+
+std::vector<std::string> textsOf(const session::Recording& run, HandoutOptions options = {})
+{
+    return allTexts(handoutOf(run, std::move(options)).drawing);
+}
+
+void expectReadyToPrint(const render::Drawing& page)
+{
+    EXPECT_LE(page.width, render::pageWidth);
+    EXPECT_THAT(diagnosticsOf(page, render::SvgMeasure()), Each(HasSubstr("pixels high")));
+    EXPECT_THAT(render::diagram_test::crossingsOf(page, render::SvgMeasure()).overArrowheads,
+                IsEmpty());
+    const auto inner = render::Rect{0, 0, page.width, page.height}.grown(2 - render::pageMargin);
+    for (const auto& item : page.items) {
+        EXPECT_NE(item.hitTarget.kind, render::HitTarget::Kind::Choice);
+        if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
+            const auto box = textBounds(render::SvgMeasure(), *text);
+            EXPECT_TRUE(inner.contains({box.x, box.y})
+                        && inner.contains({box.x + box.width, box.y + box.height}))
+                << text->text;
+            EXPECT_GE(text->size, 8.5) << text->text;
+        } else if (const auto* line = std::get_if<render::LineItem>(&item.shape)) {
+            EXPECT_TRUE(inner.contains(line->from) && inner.contains(line->to));
+        }
+    }
+}
+
+/// Every member has its lane, and an arrow of a delivered message ends on the receiver's lane.
+void expectTrueLanes(const render::Drawing& page, const trace::Trace& trace, EventId last)
+{
+    std::multimap<NodeId, double> lanes;
+    for (const auto& item : page.items) {
+        const auto* line = std::get_if<render::LineItem>(&item.shape);
+        if (line != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Lane) {
+            lanes.emplace(item.hitTarget.node, line->from.y);
+        }
+    }
+    for (const auto& member : trace.about().members) {
+        EXPECT_TRUE(member.spare || lanes.contains(member.id)) << member.name;
+    }
+    const auto arrows = render::diagram_test::arrowsOf(page);
+    trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
+        const auto arrow = arrows.find(event.cause);
+        if (event.kind == trace::Kind::Deliver && arrow != arrows.end()) {
+            const auto [begin, end] = lanes.equal_range(event.node);
+            EXPECT_TRUE(arrow->second.back().arrow
+                        && std::any_of(begin, end,
+                                       [&](const auto& lane) {
+                                           return std::abs(lane.second - arrow->second.back().to.y)
+                                               < 0.01;
+                                       }))
+                << "#" << id.value;
+        }
+    });
+}
+
+class HandoutOfEachProtocol : public testing::TestWithParam<test::SizedCluster>
+{
+};
+
+TEST_P(HandoutOfEachProtocol, IsReadyToPrintAndTrue)
+{
+    const auto manual = test::randomManualRun(GetParam(), 1, 30).back();
+    const auto chinese = render::Vocabulary::forLanguage(
+        std::make_shared<const language::Phrases>(session::chinese(manual.trace->about().card.id)));
+    for (const auto& run :
+         {test::randomTimedRun(GetParam(), 1), session::Recording{manual.trace, manual.states}}) {
+        for (const bool isChinese : {false, true}) {
+            const auto page =
+                handoutOf(
+                    run,
+                    {{.timelineOptions = {.vocabulary = isChinese ? chinese : render::Vocabulary()},
+                      .axis = render::FigureAxis::Steps}})
+                    .drawing;
+            expectReadyToPrint(page);
+            expectTrueLanes(page, *run.trace, EventId(run.trace->size()));
+            for (const auto& text : isChinese ? allTexts(page) : std::vector<std::string>()) {
+                EXPECT_FALSE(session::hasEnglish(text)) << text;
+            }
+        }
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Sizes, HandoutOfEachProtocol, testing::ValuesIn(test::sizedClusters()),
+                         testing::PrintToStringParamName());
+
+/// n1's value reaches n2, and then n3 asks for promises.
+session::Recording adoptionRun()
+{
+    return test::recordText("cluster paxos mode=single nodes=3 clients=3\nrun 1ms\ncut n1 n3\n"
+                            "rule drop Accepted\nrequest propose blue from c1 to n1\nrun 60ms\n"
+                            "crash n1\nunrule\nrequest propose green from c2 to n3\nrun 60ms\n");
+}
+
+TEST(Handout, IsNamedAfterItsMostImportantDecisionUnlessTheUserNamesIt)
+{
+    const auto run = adoptionRun();
+    const auto handout = handoutOf(run);
+    EXPECT_THAT(handout.defaultTitle,
+                testing::AllOf(HasSubstr("n3"), HasSubstr("blue"), HasSubstr("green")));
+    EXPECT_TRUE(handout.defaultTitle.starts_with(allTexts(handout.drawing).front()));
+    EXPECT_EQ(textsOf(run, {.title = "Exercise 3"}).front(), "Exercise 3");
+    EXPECT_LT(handoutOf(run, {.title = ""}).drawing.height, handout.drawing.height - 40);
+}
+
+TEST(Handout, ARangeOfRoundsHasOnlyTheseRoundsAndTheirClients)
+{
+    const auto run = adoptionRun();
+    const auto rounds = roundsOfHandout(run.trace, {});
+    ASSERT_GE(rounds.size(), 4U);
+    EXPECT_THAT(textsOf(run), IsSupersetOf({"c1", "c2"}));
+    EXPECT_THAT(textsOf(run), Not(Contains("c3")));
+    const auto range = rangeOfParts(std::span(rounds).subspan(2, 1));
+    const auto texts = textsOf(run, {{.first = range.first, .last = range.last}});
+    EXPECT_THAT(texts,
+                IsSupersetOf(std::vector<std::string>{"n1", "n2", "n3", "c2", "propose green",
+                                                      rounds[2].title}));
+    for (const auto& other : {std::string("c1"), rounds[0].title, rounds[3].title}) {
+        EXPECT_THAT(texts, Not(Contains(other)));
+    }
+}
+
+TEST(Handout, ItsChoicesAreThoseThatSteppingCounts)
+{
+    const auto point = test::randomManualRun({"raft", "raft nodes=3"}, 1, 25).back();
+    const session::StopRules rules{session::Stepping::CompletesSyncs};
+    const auto choices = choicesOfHandout(*point.trace, point.event, rules);
+    ASSERT_GT(choices.size(), 15U);
+    for (std::size_t i = 0; i < choices.size(); ++i) {
+        EXPECT_EQ(session::choiceCountAt(*point.trace, choices[i].first, rules), i + 1);
+        EXPECT_EQ(session::choiceCountAt(*point.trace, choices[i].last, rules), i + 1);
+    }
+    EXPECT_EQ(choices.back().last, point.event);
+}
+
+TEST(Handout, DoesNotDependOnTheSelection)
+{
+    const auto run = adoptionRun();
+    const render::Palette palette;
+    const render::TimelineOptions selection{.selected = EventId(run.trace->size() / 2),
+                                            .selectedNode = NodeId(2),
+                                            .lightCone = true,
+                                            .highlight = {.nodes = {NodeId(1)}},
+                                            .fadesAfterCursor = true};
+    EXPECT_EQ(toSvg(handoutOf(run, {{.timelineOptions = selection}}).drawing, palette),
+              toSvg(handoutOf(run).drawing, palette));
+}
+
+TEST(Handout, BeginsAfterTheStartUpUnlessItsRangeHasIt)
+{
+    const auto run =
+        test::recordText("cluster partitioning\nrun 100ms\nrequest put x 1\nuntil replied\n");
+    EventId request(1);
+    while ((*run.trace)[request].kind != trace::Kind::Request) {
+        ++request.value;
+    }
+    const auto firstMessageOf = [&](EventId first) {
+        return render::diagram_test::arrowsOf(handoutOf(run, {{.first = first}}).drawing)
+            .begin()
+            ->first;
+    };
+    EXPECT_GT(firstMessageOf({}), request);
+    EXPECT_LT(firstMessageOf(EventId(1)), request);
+}
+
+TEST(Handout, ShowsTheBoardAtTheEndOfItsRange)
+{
+    const auto run = adoptionRun();
+    const auto early = roundsOfHandout(run.trace, {}).front().last;
+    const auto both = handoutOf(run, {.content = HandoutContent::MessagesAndBoard}).drawing;
+    const auto alone = handoutOf(run, {.content = HandoutContent::Board}).drawing;
+    expectReadyToPrint(both);
+    EXPECT_THAT(allTexts(both), IsSupersetOf(textsOf(run)));
+    EXPECT_THAT(allTexts(both), Contains("Ballots"));
+    EXPECT_THAT(allTexts(alone), Contains("Ballots"));
+    EXPECT_THAT(render::diagram_test::arrowsOf(alone), IsEmpty());
+    EXPECT_NE(textsOf(run, {{.last = early}, HandoutContent::Board, ""}),
+              textsOf(run, {{}, HandoutContent::Board, ""}));
+    EXPECT_FALSE(drawHandout(run.trace, {.content = HandoutContent::Board}, render::SvgMeasure()))
+        << "without states";
+}
+
+TEST(Handout, TheMessagesThatRepairALogAreNotFaint)
+{
+    // The first heartbeat after the restart finds the gap in the log.
+    const auto run = test::recordText(
+        "cluster raft nodes=3 preVote=false\nrequest campaign to n1\nrun 100ms\ncrash n3\n"
+        "request put x 1 to n1\nrun 100ms\nrestart n3\nrun 200ms\n");
+    const auto& trace = *run.trace;
+    const auto arrows = render::diagram_test::arrowsOf(handoutOf(run).drawing);
+    const auto logOf = [&](EventId id) {
+        const auto state = run.states->at(id);
+        return describe::Value(*state.node(NodeId(3))->state.find("log"));
+    };
+    int repairs = 0;
+    trace::forEach(
+        trace, EventId(2), EventId(trace.size()), [&](EventId id, const trace::Event& event) {
+            if (event.kind == trace::Kind::Deliver && event.node == NodeId(3)
+                && logOf(id) != logOf(EventId(id.value - 1))) {
+                ++repairs;
+                const auto& stroke = arrows.at(event.cause).back().stroke;
+                EXPECT_TRUE(stroke.opacity > 0.8 && stroke.color != render::ColorRole::Faint);
+            }
+        });
+    EXPECT_GE(repairs, 2);
+}
+
+} // namespace
+} // namespace lightcone::explain::episodes::handout_test

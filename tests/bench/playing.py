@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
-"""Prints the share of a core that the window takes while a run plays, shown and hidden.
+"""Prints the share of a core that the window takes while a run plays: shown, hidden and
+paused. It also prints the frames a second of the cluster while messages travel.
 
 It needs xvfb and xdotool. The builds run in turn, and each gets a column of the Markdown table.
 """
 
 import argparse
 import os
+import re
+import statistics
 import sys
+import tempfile
 import time
 from pathlib import Path
 
@@ -29,17 +33,43 @@ def share(process: int, seconds: float) -> str:
     return f"{100 * (processor_seconds(process) - before) / seconds:.1f} %"
 
 
-def measure(programs: Path, cluster: str | None, seconds: float) -> None:
+def start(cluster: str | None) -> None:
     """Without a cluster, it plays what the dialog for a new run proposes, in real time."""
-    files = [scenario(f"cluster {cluster} clients=3\nload rate=20/s\n")] if cluster else []
-    with running(programs / "lightcone", "--language", "en", *files) as window:
-        call("xdotool", "search", "--sync", "--onlyvisible", "--name", "Lightcone")
-        time.sleep(2)
-        for key in ["F5"] if cluster else ["ctrl+n", "alt+l", "Return"]:
-            press(key)
+    call("xdotool", "search", "--sync", "--onlyvisible", "--name", "Lightcone")
+    time.sleep(2)
+    for key in ["F5"] if cluster else ["ctrl+n", "alt+l", "Return"]:
+        press(key)
+
+
+def files_of(cluster: str | None) -> list:
+    return [scenario(f"cluster {cluster} clients=3\nload rate=20/s\n")] if cluster else []
+
+
+def measure(programs: Path, cluster: str | None, seconds: float) -> None:
+    with running(programs / "lightcone", "--language", "en", *files_of(cluster)) as window:
+        start(cluster)
         shown = share(window.pid, seconds)
+        press("F5")
+        paused = share(window.pid, seconds)
+        press("F5")
         call("xdotool", "windowunmap", newest_window())
-        print(f" {shown}, {share(window.pid, seconds)} |", end="", flush=True)
+        print(f" {shown}, {share(window.pid, seconds)}, {paused}", end="", flush=True)
+
+
+def count_frames(programs: Path, cluster: str | None, seconds: float) -> None:
+    """Reads Qt's log of painted widgets. Logging costs time, so this is a run of its own."""
+    with tempfile.NamedTemporaryFile("r") as log:
+        logged = ["env", "QT_LOGGING_RULES=qt.widgets.painting=true", "QT_FORCE_STDERR_LOGGING=1",
+                  "QT_MESSAGE_PATTERN=%{time process} %{message}"]
+        with running(*logged, programs / "lightcone", "--language", "en", *files_of(cluster),
+                     log=Path(log.name)):
+            start(cluster)
+            time.sleep(2 + seconds)
+        times = [float(found[1]) for line in log
+                 if (found := re.match(r" *([\d.]+) Drawing .* of \S*::Topology\(", line))]
+    # The median ignores the pauses in which nothing moves.
+    gap = statistics.median(b - a for a, b in zip(times, times[1:]) if b - a > 0.003)
+    print(f"; {1 / gap:.0f} frames/s |", end="", flush=True)
 
 
 def main() -> None:
@@ -53,6 +83,7 @@ def main() -> None:
             print(f"| {cluster or 'New run'} |", end="")
             for programs in options.builds:
                 play(lambda: measure(programs, cluster, options.seconds))
+                play(lambda: count_frames(programs, cluster, options.seconds))
             print()
 
 

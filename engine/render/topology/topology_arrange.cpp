@@ -162,6 +162,7 @@ std::optional<CaptionedDiscs> withCaptions(CardRects discs, const Rect& area, Ca
     };
     const auto room = area.grown(0.5);
     std::vector<NodeCaption> captions;
+    std::size_t crossings = 0;
     for (const auto& disc : discs) {
         std::optional<std::pair<std::size_t, NodeCaption>> best;
         for (const auto& caption : captionsAround(disc, size, area.centre())) {
@@ -181,9 +182,11 @@ std::optional<CaptionedDiscs> withCaptions(CardRects discs, const Rect& area, Ca
         if (!best) {
             return std::nullopt;
         }
+        crossings += best->first;
         captions.push_back(best->second);
     }
-    return CaptionedDiscs{std::move(discs), std::move(captions)};
+    const double shortest = shortestGapOf(discs, true);
+    return CaptionedDiscs{std::move(discs), std::move(captions), shortest, crossings};
 }
 
 /// Returns a superellipse from -1 to 1, clockwise from the top. Power 2 gives a circle, and higher
@@ -394,35 +397,42 @@ double shortestGapOf(const CardRects& cards, bool areDiscs)
     return shortest;
 }
 
+double CaptionedDiscs::rating(double apart) const
+{
+    constexpr double costOfCrossing = 12; // in pixels of a link's length
+    return std::min(shortestLink, apart) - costOfCrossing * static_cast<double>(crossings);
+}
+
 std::optional<CaptionedDiscs> layOutDiscs(const Rect& area, double diameter, CardExtent caption,
                                           std::size_t count, double apart)
 {
     const double ring = diameter / 2 + timerRingGap + 3;
     const double captioned = ring + caption.height;
     // The margins of the centres: sideways, above and below.
-    const std::array<std::array<double, 3>, 4> margins{{{caption.width / 2, captioned, captioned},
-                                                        {caption.width / 2, ring, captioned},
-                                                        {caption.width / 2, ring, ring},
-                                                        {ring + caption.width, ring, ring}}};
+    const std::array<std::array<double, 3>, 5> margins{
+        {{caption.width / 2, captioned, captioned},
+         {ring + caption.width, captioned, captioned},
+         {caption.width / 2, ring, captioned},
+         {caption.width / 2, ring, ring},
+         {ring + caption.width, ring, ring}}};
     std::optional<CaptionedDiscs> best;
-    double longest = cardGap;
     for (const auto& [side, above, below] : margins) {
         const double height = area.height - above - below;
         // A much wider ring would have links that nearly coincide.
-        const double width = std::min(area.width - 2 * side,
-                                      std::max(height * (count < 5 ? 1.7 : 2.2), 3.4 * apart));
+        const double widest =
+            count < 5 ? std::max(1.7 * height, 260.0) : std::max(2.2 * height, 400.0);
+        const double width = std::min(area.width - 2 * side, widest);
         if (width < 0 || height < 0) {
             continue;
         }
         const Rect inner{area.centre().x - width / 2, area.y + above, width, height};
-        auto discs = cardsAround(onEllipse(inner, count), {diameter, diameter});
-        const double gap = shortestGapOf(discs, true);
-        if (auto found =
-                gap > longest ? withCaptions(std::move(discs), area, caption) : std::nullopt) {
+        auto found =
+            withCaptions(cardsAround(onEllipse(inner, count), {diameter, diameter}), area, caption);
+        if (found && found->shortestLink > cardGap
+            && (!best || found->rating(apart) > best->rating(apart))) {
             best = std::move(found);
-            longest = gap;
         }
-        if (longest >= apart) {
+        if (best && best->rating(apart) >= apart) {
             break;
         }
     }

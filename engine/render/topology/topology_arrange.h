@@ -27,11 +27,17 @@ struct CaptionedDiscs
 {
     CardRects discs{};
     std::vector<NodeCaption> captions{};
+    double shortestLink = 0;
+    std::size_t crossings = 0; ///< how often a link crosses a caption
+
+    /// Rates the arrangement: links up to the length `apart` count for it, and crossings against
+    /// it.
+    [[nodiscard]] double rating(double apart) const;
 };
 
 /// Places discs like layOutOnRing(), and each caption where the fewest links cross it. The captions
-/// stand above and below the ring if the discs are then at least `apart` from each other, and
-/// otherwise wherever the links get longest.
+/// stand above and below the ring if the links then have the length `apart`, and otherwise wherever
+/// the rating is best.
 std::optional<CaptionedDiscs> layOutDiscs(const Rect& area, double diameter, CardExtent caption,
                                           std::size_t count, double apart);
 

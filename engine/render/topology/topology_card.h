@@ -32,10 +32,12 @@ node::Layout layoutOf(const trace::RunInfo&);
 /// The height reserved for the name of a region, above its cards.
 constexpr double regionHeading = 21;
 
-/// Returns true if the picture is so wide that the clients are on the left.
-constexpr bool hasClientsAtLeft(const TopologyOptions& options)
+/// Returns true if the picture is so wide that the clients are on the left. A lesson's clients have
+/// full cards, which need more width.
+inline bool hasClientsAtLeft(const TopologyOptions& options)
 {
-    return options.width >= 1.6 * (options.height - options.toolbarHeight);
+    const double ratio = options.vocabulary.staging ? 2.1 : 1.6;
+    return options.width >= ratio * (options.height - options.toolbarHeight);
 }
 
 /// Returns the part of a caption that texts of the usual length cover.

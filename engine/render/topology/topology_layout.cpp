@@ -39,6 +39,7 @@ struct MemberRows
     /// True if the protocol's card defines no facts. The nodes' cards then need space for badges
     /// and data.
     bool isSilent = false;
+    bool hasFewClients = true; ///< true if each client can have a box of its own
     bool hasShortNames = true; ///< true if each name fits into a disc
     std::vector<std::vector<std::size_t>> regions{}; ///< each region's indexes into `members`
 };
@@ -75,6 +76,7 @@ double estimatedWidthOf(const std::string& name)
 MemberRows castOf(const trace::RunInfo& about)
 {
     MemberRows cast{{}, {}, about.card.pictures.facts.empty()};
+    cast.hasFewClients = about.clients.size() <= maxClientCards;
     for (const auto& member : about.members) {
         cast.members.push_back(&member);
         cast.hasShortNames = cast.hasShortNames && estimatedWidthOf(member.name) <= 56;
@@ -186,7 +188,12 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
     if (hasClientsAtLeft(options)) {
         // A lesson's texts speak of single requests, so its clients keep their full cards.
         const bool isCompact = !options.vocabulary.staging;
-        const double strip = std::min(isCompact ? compactClientStrip : 150, all.width / 4);
+        // A low ring has its captions at the sides, so it takes the space of the clients' texts.
+        const bool isBare = isRing && cast.hasFewClients && all.height < 220;
+        const double strip = std::min(!isCompact   ? 150
+                                          : isBare ? 48
+                                                   : compactClientStrip,
+                                      all.width / 4);
         const double taken = strip + (isCompact ? 4 : 30);
         return {{all.x + taken, all.y, std::max(40.0, all.width - taken), all.height},
                 {all.x + 2, all.y, strip, all.height},
@@ -208,7 +215,8 @@ void layOutCompactClients(TopologyLayout& layout, const Rect& strip,
                           const std::vector<NodeId>& clients, const trace::RunInfo& about)
 {
     constexpr double fullPitch = compactClientHeight + 2 * nodeLineHeight + 10;
-    const double legend = std::min(kindRowHeight * maxKindRows, strip.height / 3);
+    const bool hasTexts = strip.width >= 0.8 * compactClientStrip;
+    const double legend = hasTexts ? std::min(kindRowHeight * maxKindRows, strip.height / 3) : 0;
     const double top = strip.y + std::min(24.0, strip.height / 12);
     const double room = strip.y + strip.height - legend - top;
     const double maximum = room / (compactClientHeight + 4);
@@ -216,8 +224,8 @@ void layOutCompactClients(TopologyLayout& layout, const Rect& strip,
         > std::clamp(maximum, 1.0, static_cast<double>(maxClientCards));
     const double count = isCrowded ? 1 : static_cast<double>(clients.size());
     const double pitch = std::min(fullPitch, room / count);
-    const double lines =
-        std::clamp(std::floor((pitch - compactClientHeight - 2) / nodeLineHeight), 0.0, 2.0);
+    const double lines = std::clamp(std::floor((pitch - compactClientHeight - 2) / nodeLineHeight),
+                                    0.0, hasTexts ? 2.0 : 0.0);
     double y =
         std::max(top,
                  std::min(strip.centre().y - compactClientHeight / 2 - pitch * (count - 1) / 2,
@@ -378,21 +386,25 @@ std::optional<CardArrangement> seatAsDiscs(const MemberRows& cast, const Rect& a
         return std::nullopt;
     }
     // A caption has lines for the role and the fact, and a button needs a little more than a line.
-    const CardExtent caption{cast.isSilent ? 140.0 : 104.0,
-                             (cast.isSilent ? 3 : 2) * nodeLineHeight + 4};
-    std::optional<CardArrangement> best;
-    for (const double diameter : {62.0, 54.0}) {
-        auto found = layOutDiscs(area, diameter, caption, cast.members.size(), apart);
-        const double gap = found ? shortestGapOf(found->discs, true) : 0;
-        if (found && (!best || best->shortestLink < apart)) {
-            best = {.size = CardSize::Large,
-                    .rects = std::move(found->discs),
-                    .hasDiscs = true,
-                    .captions = std::move(found->captions),
-                    .shortestLink = gap};
+    const double height = (cast.isSilent ? 3 : 2) * nodeLineHeight + 4;
+    std::optional<CaptionedDiscs> best;
+    for (const auto& [diameter, width] : {std::pair(62.0, 104.0), {54.0, 104.0}, {54.0, 88.0}}) {
+        auto found = layOutDiscs(area, diameter, {width + (cast.isSilent ? 36 : 0), height},
+                                 cast.members.size(), apart);
+        if (found && (!best || found->rating(apart) > best->rating(apart))) {
+            best = std::move(found);
+        }
+        if (best && best->rating(apart) >= apart) {
+            break;
         }
     }
-    return best;
+    return best.transform([](CaptionedDiscs& discs) {
+        return CardArrangement{.size = CardSize::Large,
+                               .rects = std::move(discs.discs),
+                               .hasDiscs = true,
+                               .captions = std::move(discs.captions),
+                               .shortestLink = discs.shortestLink};
+    });
 }
 
 /// Returns the smallest gap between members that exchange messages: those of different rows, and
@@ -439,7 +451,8 @@ std::optional<CardArrangement> seatInTiers(const MemberRows& cast, const StageAr
             area.width += compactClientStrip / 4;
         }
         auto places = layOutInRows(area, choice.extent, rows, choice.between, direction);
-        if (!places || std::ranges::min(*places, {}, &Rect::x).x < ground.members.x - 0.5) {
+        if (!places || std::ranges::min(*places, {}, &Rect::x).x < ground.members.x - 0.5
+            || std::ranges::min(*places, {}, &Rect::height).height < choice.extent.height) {
             continue;
         }
         const double link = shortestLinkInRows(*places, rows);

@@ -149,6 +149,18 @@ INSTANTIATE_TEST_SUITE_P(Protocols, FiveNodes,
                                          "partitioning nodes=2 spares=0",
                                          "load_balancer backends=3"));
 
+TEST(ClusterPicture, FiveNodesAreDiscsAlsoInTheLowPanesOfManualStepping)
+{
+    RunInPane run("cluster raft nodes=5 seed=1\nrun 1s\n");
+    for (const auto& [width, height, toolbar] : {std::tuple(655, 313, 48), {520, 230, 0}}) {
+        run.options.width = width;
+        run.options.height = height;
+        run.options.toolbarHeight = toolbar;
+        EXPECT_TRUE(run.layout().hasDiscs) << width;
+        EXPECT_THAT(diagnosticsOf(run.nodes(), SvgMeasure()), IsEmpty()) << width;
+    }
+}
+
 TEST(ClusterPicture, AnElectionTimerIsARingThatRunsDownAroundItsNode)
 {
     RunInPane run("cluster raft nodes=5 seed=1\nrun 1s\n");

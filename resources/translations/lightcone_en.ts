@@ -96,20 +96,6 @@
 <context>
     <name>lightcone::panels::timeline::Timeline</name>
     <message numerus="yes">
-        <source>%Ln events</source>
-        <translation>
-            <numerusform>%Ln event</numerusform>
-            <numerusform>%Ln events</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n kinds</source>
-        <translation>
-            <numerusform>%n kind</numerusform>
-            <numerusform>%n kinds</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %Ln events</source>
         <translation>
             <numerusform>%1 of %Ln event</numerusform>

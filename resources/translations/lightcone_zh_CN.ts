@@ -2812,33 +2812,6 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::timeline::BranchBar</name>
-    <message>
-        <source>Branches</source>
-        <translation>分支</translation>
-    </message>
-    <message>
-        <source>Go to this branch</source>
-        <translation>转到这个分支</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>重命名…</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Rename branch</source>
-        <translation>重命名分支</translation>
-    </message>
-    <message>
-        <source>Name:</source>
-        <translation>名称：</translation>
-    </message>
-</context>
-<context>
     <name>lightcone::panels::timeline::Canvas</name>
     <message>
         <source>Timeline</source>
@@ -3096,17 +3069,6 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::timeline::Minimap</name>
-    <message>
-        <source>The whole run</source>
-        <translation>整个运行</translation>
-    </message>
-    <message>
-        <source>The whole run: drag to scroll the timeline</source>
-        <translation>整个运行：拖动可滚动时间线</translation>
-    </message>
-</context>
-<context>
     <name>lightcone::panels::timeline::SequenceDiagramView</name>
     <message>
         <source>Messages of the episode</source>
@@ -3136,44 +3098,8 @@
         <translation>将时间线、数据板和单步执行限制在选中的请求内</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Compact</source>
-        <translation>紧凑</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Spaces events so that their labels fit, and compresses idle time</source>
-        <translation>拉开事件间距以容纳标签，并压缩空闲时间</translation>
-    </message>
-    <message>
-        <source>The log has no timestamps, so all steps are equally wide</source>
-        <translation>日志没有时间戳，因此所有步骤等宽显示</translation>
-    </message>
-    <message>
-        <source>Uses a linear time axis</source>
-        <translation>使用线性时间轴</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>概览</translation>
-    </message>
-    <message>
         <source>Messages</source>
         <translation>消息</translation>
-    </message>
-    <message>
-        <source>The whole run: its faults, roles and responses (O)</source>
-        <translation>整个运行：故障、角色和响应 (O)</translation>
-    </message>
-    <message>
-        <source>The messages around the cursor (O)</source>
-        <translation>光标附近的消息 (O)</translation>
     </message>
     <message>
         <source>Clocks</source>
@@ -3224,18 +3150,6 @@
         <translation>筛选…</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln events</source>
-        <translation>
-            <numerusform>%Ln 个事件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n kinds</source>
-        <translation>
-            <numerusform>%n 种</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %Ln events</source>
         <translation>
             <numerusform>%Ln 个事件中的 %1 个</numerusform>
@@ -3244,6 +3158,18 @@
     <message>
         <source>searching, %1 %</source>
         <translation>正在搜索，%1 %</translation>
+    </message>
+    <message>
+        <source>View ▾</source>
+        <translation>视图 ▾</translation>
+    </message>
+    <message>
+        <source>Zoom and axis. The mouse wheel zooms too.</source>
+        <translation>缩放和坐标轴。也可以用鼠标滚轮缩放。</translation>
+    </message>
+    <message>
+        <source>Scroll to zoom in on the messages</source>
+        <translation>滚动滚轮可放大到消息</translation>
     </message>
 </context>
 <context>
@@ -6124,6 +6050,10 @@
         <source>Timeline</source>
         <translation>时间线</translation>
     </message>
+    <message>
+        <source>Hide previews and future steps</source>
+        <translation>隐藏预览和之后的步骤</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::ViewCommands</name>
@@ -7787,6 +7717,49 @@ The partition replaces earlier cuts.</source>
     </message>
 </context>
 <context>
+    <name>lightcone::panels::timeline::ViewMenu</name>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Zoom out to the overview</source>
+        <translation>缩小到概览</translation>
+    </message>
+    <message>
+        <source>Zoom in to the messages</source>
+        <translation>放大到消息</translation>
+    </message>
+    <message>
+        <source>Axis: steps</source>
+        <translation>坐标轴：步骤</translation>
+    </message>
+    <message>
+        <source>Axis: time</source>
+        <translation>坐标轴：时间</translation>
+    </message>
+    <message>
+        <source>Axis: compact</source>
+        <translation>坐标轴：紧凑</translation>
+    </message>
+    <message>
+        <source>Spaces events so that their labels fit, and compresses idle time</source>
+        <translation>拉开事件间距以容纳标签，并压缩空闲时间</translation>
+    </message>
+    <message>
+        <source>The log has no timestamps, so all steps are equally wide</source>
+        <translation>日志没有时间戳，因此所有步骤等宽显示</translation>
+    </message>
+    <message>
+        <source>Uses a linear time axis</source>
+        <translation>使用线性时间轴</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::panels::timeline::WatchRow</name>
     <message>
         <source>Watched: %1</source>
@@ -8731,7 +8704,7 @@ The partition replaces earlier cuts.</source>
     </message>
 </context>
 <context>
-    <name>lightcone::panels::stepping::ChoiceDetails</name>
+    <name>lightcone::panels::stepping::ChoiceCommands</name>
     <message>
         <source>Duplicates the message (U)</source>
         <translation>复制这条消息 (U)</translation>
@@ -8757,12 +8730,20 @@ The partition replaces earlier cuts.</source>
         <translation>把请求发给 %1</translation>
     </message>
     <message>
-        <source>Makes this the next step (Enter)</source>
-        <translation>让它成为下一步 (Enter)</translation>
-    </message>
-    <message>
         <source>Duplicate (U), delay (L) or hold (H) the message</source>
         <translation>复制 (U)、延迟 (L) 或扣留 (H) 这条消息</translation>
+    </message>
+    <message>
+        <source>Deliver all of this group</source>
+        <translation>投递这一组的全部消息</translation>
+    </message>
+    <message>
+        <source>Drop all of this group</source>
+        <translation>丢弃这一组的全部消息</translation>
+    </message>
+    <message>
+        <source>Send to %1</source>
+        <translation>发给 %1</translation>
     </message>
 </context>
 <context>
@@ -8814,6 +8795,62 @@ The partition replaces earlier cuts.</source>
         <source>Another choice than before begins a new branch.</source>
         <translation>做出与之前不同的选择会开始一个新分支。</translation>
     </message>
+    <message>
+        <source>Hide previews</source>
+        <translation>隐藏预览</translation>
+    </message>
+    <message>
+        <source>Hides the previews and the steps after the cursor, so that you can ask a class first (P)</source>
+        <translation>隐藏预览和光标之后的步骤，以便先向学生提问(P)</translation>
+    </message>
+    <message>
+        <source>Enter or 1–9: take</source>
+        <translation>Enter 或 1–9：执行</translation>
+    </message>
+    <message>
+        <source>↑ ↓: select</source>
+        <translation>↑ ↓：选择</translation>
+    </message>
+    <message>
+        <source>← →: step</source>
+        <translation>← →：单步</translation>
+    </message>
+    <message>
+        <source>1–9: take</source>
+        <translation>1–9：执行</translation>
+    </message>
+    <message>
+        <source>D: drop</source>
+        <translation>D：丢弃</translation>
+    </message>
+    <message>
+        <source>A: deliver all</source>
+        <translation>A：全部投递</translation>
+    </message>
+    <message>
+        <source>P: hide previews</source>
+        <translation>P：隐藏预览</translation>
+    </message>
+    <message>
+        <source>U: duplicate</source>
+        <translation>U：复制</translation>
+    </message>
+    <message>
+        <source>L: delay</source>
+        <translation>L：延迟</translation>
+    </message>
+    <message>
+        <source>H: hold</source>
+        <translation>H：扣留</translation>
+    </message>
+    <message>
+        <source>R: requests</source>
+        <translation>R：请求</translation>
+    </message>
+    <message>
+        <source>S: disk syncs</source>
+        <translation>S：磁盘同步</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::CausesPanel</name>
@@ -8858,10 +8895,6 @@ The partition replaces earlier cuts.</source>
         <translation>没有传输中的消息，也没有已设置的定时器。</translation>
     </message>
     <message>
-        <source>Routine messages</source>
-        <translation>例行消息</translation>
-    </message>
-    <message>
         <source>Hide</source>
         <translation>收起</translation>
     </message>
@@ -8892,6 +8925,10 @@ The partition replaces earlier cuts.</source>
     <message>
         <source>Loses the messages of this group (Shift+D)</source>
         <translation>丢弃这一组消息 (Shift+D)</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>其他</translation>
     </message>
 </context>
 </TS>

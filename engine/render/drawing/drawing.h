@@ -102,8 +102,6 @@ struct HitTarget
         Operation,
         Lane,
         Cursor,
-        Minimap,
-        Branch,
         Flight, ///< a message in flight; `event` is its Send or Duplicate
         Fault, ///< a crash, a cut, narration, …; `event` is set
         Fold, ///< a folded time interval; `count` is its index

@@ -76,7 +76,7 @@ protected:
 TEST_F(AnomalyPicture, IsACycleOnTheLanesBesideItsSentences)
 {
     const auto texts = draw(violation);
-    const auto lanes = layOutLanes(options.lanes.size(), scale.height);
+    const auto lanes = layOutLanes(author.trace()->about(), options, scale.height);
     EXPECT_NEAR(texts.at("T1").x, scale.x(Instant(101ms)), 1);
     EXPECT_NEAR(texts.at("T1").y, lanes.y(0, 0), 5);
     EXPECT_NEAR(texts.at("T2").x, scale.x(Instant(111ms)), 1);

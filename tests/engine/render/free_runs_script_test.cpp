@@ -113,7 +113,7 @@ TEST_P(FreePictures, HaveReadableMessages)
             options.groups =
                 groupSimilarMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);
             options.lanes = allLanes(index, options);
-            EXPECT_GE(layOutLanes(options.lanes.size(), scale.height).spacing, 22);
+            EXPECT_GE(layOutLanes(index.about(), options, scale.height).spacing, 22);
             scale.gutter = gutterWidthFor(index, options, SvgMeasure());
             return steps ? drawStepTimeline(index, scale, {run.state.event, run.state.now}, options,
                                             SvgMeasure())
@@ -193,7 +193,7 @@ TEST(FreeMessages, TheCrossOfALostOneIsOnNoOtherLane)
     index.grow(run.state.event);
     TimelineOptions options;
     options.lanes = allLanes(index, options);
-    const auto lanes = layOutLanes(options.lanes.size(), 330);
+    const auto lanes = layOutLanes(index.about(), options, 330);
     const auto scale = TimeScale{.width = 900, .height = 330}.fitted(Instant(1s), Instant(1400ms));
     std::size_t crosses = 0;
     for (const auto& item : drawTimeline(index, scale, options, SvgMeasure()).items) {

@@ -1,6 +1,5 @@
 // The run that each card proposes: healthy, under two overlapping faults, and in regions.
 #include "engine/explain/episodes/overview.h"
-#include "engine/render/timeline/minimap.h"
 #include "engine/render/timeline/overview_meters.h"
 #include "engine/render/topology/offers.h"
 #include "engine/render/topology/topology_card.h"
@@ -228,18 +227,6 @@ TEST(NewRun, AMeterCountsWhatTheStateHolds)
         }
     }
     EXPECT_GT(longest, 4);
-}
-
-TEST(NewRun, TheMinimapMarksEachFaultButNotItsEnd)
-{
-    const FreeRun run(
-        "cluster saga\nat 1s pause mail\nat 2s resume mail\nat 3s network latency=9ms\n"
-        "at 4s network reset\nat 5s disk mail slow=9ms\nat 6s rule drop Done\nat 7s unrule\n");
-    TimelineIndex index(run.trace);
-    index.grow();
-    EXPECT_EQ(std::ranges::count_if(drawMinimap(index, {1000, 30, Instant(8s)}, {}, {}, {}).items,
-                                    isRedItem),
-              4);
 }
 
 TEST(NewRun, TheOverviewsWordsStandAtTheirTime)

@@ -92,7 +92,7 @@ TEST_P(JourneyInEachProtocol, EnterAnswersARequest)
     stepUntil([this] { return !hasDeliverableMessage(); });
     const auto request = std::ranges::find(stepper().entries(), session::Choice::Kind::Request,
                                            [](const auto& entry) { return entry.choice.kind; });
-    take("^" + QRegularExpression::escape(q(request->label)) + ",", "Send");
+    take("^" + QRegularExpression::escape(q(request->label)) + ",");
     std::vector<EventId> decided;
     stepUntil([&, first = EventId(run().eventCount() + 1)]() mutable {
         // The card's ranks and the trace's marks say which rules the newest choice must name.

@@ -481,7 +481,7 @@ TEST_F(LogsInTheWindow, ALogWithoutTimesHasTheAxisOfSteps)
     open(write("clocks.log",
                "a {\"a\":1}\nasks\nb {\"a\":1, \"b\":1}\nis asked\nb {\"a\":1, \"b\":2}\nends\n"));
     EXPECT_TRUE(window().findChild<panels::timeline::Canvas*>()->showsSteps());
-    EXPECT_EQ(window().findChild<QToolButton*>("time")->text(), "Compact");
+    EXPECT_EQ(window().findChild<QAction*>("time")->text(), "Axis: compact");
     EXPECT_THAT(found(), HasSubstr("The log has no times"));
 }
 

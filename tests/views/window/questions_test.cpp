@@ -141,7 +141,11 @@ TEST_F(Questions, ASelectedNodeAmongManyGetsALaneInView)
     const auto& lanes = canvas.renderedTimeline()->lanes;
     const auto place =
         static_cast<std::size_t>(std::ranges::find(lanes, NodeId(70)) - lanes.begin());
-    const auto y = render::layOutLanes(lanes.size(), canvas.height()).y(place, canvas.laneScroll());
+    const auto y =
+        render::layOutLanes(run.trace()->about(),
+                            {.lanes = lanes, .steps = canvas.showsSteps(), .fillsHeight = true},
+                            canvas.height())
+            .y(place, canvas.laneScroll());
     EXPECT_GT(y, 0);
     EXPECT_LT(y, canvas.height());
 }

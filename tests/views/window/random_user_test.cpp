@@ -17,8 +17,8 @@
 #include "views/panels/charts/plot_view.h"
 #include "views/panels/inspector/explanation_view.h"
 #include "views/panels/strip/fault_strip.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
-#include "views/panels/timeline/strips.h"
 #include "views/panels/timeline/watch_row.h"
 #include "views/panels/topology/board_view.h"
 #include "views/window/stage/divider.h"
@@ -317,9 +317,9 @@ private:
     /// The button stays down during the next steps.
     void beginDrag()
     {
-        auto* target = anyShown<panels::timeline::Canvas, panels::timeline::Minimap,
-                                panels::timeline::WatchRow, panels::topology::Topology,
-                                panels::charts::PlotView, QHeaderView, QTabBar, Divider>();
+        auto* target = anyShown<panels::timeline::Canvas, panels::timeline::WatchRow,
+                                panels::topology::Topology, panels::charts::PlotView, QHeaderView,
+                                QTabBar, Divider>();
         if (m_dragged || target == nullptr) {
             return;
         }

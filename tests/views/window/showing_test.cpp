@@ -96,8 +96,12 @@ TEST_F(Showing, FoldedNodesKeepTheirMessagesToOthers)
     EXPECT_FALSE(between(2, 3));
     EXPECT_TRUE(between(1, 3));
     ASSERT_EQ(canvas->renderedTimeline()->lanes.size(), 4U);
-    QTest::mouseClick(canvas, Qt::LeftButton, {},
-                      QPointF(10, render::layOutLanes(4, canvas->height()).y(1, 0)).toPoint());
+    const auto lanes = render::layOutLanes(run.trace()->about(),
+                                           {.lanes = canvas->renderedTimeline()->lanes,
+                                            .steps = canvas->showsSteps(),
+                                            .fillsHeight = true},
+                                           canvas->height());
+    QTest::mouseClick(canvas, Qt::LeftButton, {}, QPointF(10, lanes.y(1, 0)).toPoint());
     EXPECT_TRUE(between(2, 3));
 }
 

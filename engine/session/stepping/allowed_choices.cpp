@@ -150,7 +150,6 @@ bool AllowedChoices::allows(std::string_view line) const
 void AllowedChoices::applyTo(std::vector<Choice>& choices, const trace::RunInfo& about,
                              const trace::ClusterState& state) const
 {
-    using faults::actions::Verb;
     std::erase_if(choices, [this](const Choice& choice) {
         return choice.message ? m_messageVerbs.empty() : !allows(choice.line);
     });
@@ -170,13 +169,9 @@ void AllowedChoices::applyTo(std::vector<Choice>& choices, const trace::RunInfo&
         }
     }
     for (const auto& name : m_crashableNodes) {
-        if (const auto* node = stateOf(name);
-            node != nullptr && node->life != trace::Life::NotStarted) {
-            const bool isDown = node->life == trace::Life::Crashed;
-            choices.push_back({.kind = isDown ? Choice::Kind::Restart : Choice::Kind::Crash,
-                               .node = node->id,
-                               .due = state.now,
-                               .line = lineOf(isDown ? Verb::Restart : Verb::Crash, name)});
+        const auto node = about.names().find(name).value_or(NodeId());
+        if (auto choice = crashOrRestartOf(about, state, node)) {
+            choices.push_back(std::move(*choice));
         }
     }
 }

@@ -51,8 +51,9 @@ public:
 
     ChoiceList build(std::vector<Choice> choices) &&
     {
-        const auto soonest = std::ranges::find_if(
-            choices, [this](const Choice& each) { return keyOf(each).kind == Kind::Timers; });
+        const auto soonest = std::ranges::find_if(choices, [this](const Choice& each) {
+            return ChoiceGroup{keyOf(each).kind}.hasTimers();
+        });
         const auto soonestTimer = soonest != choices.end() ? soonest->line : std::string();
         std::ranges::stable_sort(choices, {}, [](const Choice& each) {
             return std::pair(each.message,
@@ -104,12 +105,13 @@ private:
         case Choice::Kind::Request:
             return {Kind::Requests};
         case Choice::Kind::Crash:
-        case Choice::Kind::Restart:
             return {Kind::Crashes};
+        case Choice::Kind::Restart:
+            return {Kind::Restarts};
         case Choice::Kind::Message:
             break;
         default:
-            return {Kind::Timers};
+            return {choice.isRoutine && !m_list.allowed ? Kind::RoutineTimers : Kind::Timers};
         }
         const auto served = isInTrace(choice)
             ? m_rounds.servedBy(originalMessageOf(m_trace, choice.message))
@@ -201,8 +203,12 @@ private:
                 ? ColorRole::Muted
                 : render::labelOf(m_trace, choice.message, m_vocabulary).color;
         }
-        entry.head = isUsersAct ? entry.label : entry.route;
+        entry.head = choice.kind == Choice::Kind::Request ? entry.label : entry.route;
         entry.detail = isUsersAct ? std::string() : entry.label;
+        entry.sentence = nameOfChoice(m_trace, entry.lines, m_vocabulary);
+        if (entry.sentence.empty()) {
+            entry.sentence = isUsersAct ? entry.label : entry.route + ": " + entry.label;
+        }
         return entry;
     }
 
@@ -234,10 +240,16 @@ private:
         }
         case Kind::Timers:
             return m_vocabulary.translate("Timers");
+        case Kind::RoutineTimers:
+            return m_vocabulary.translate("Routine timers");
+        case Kind::Heartbeats:
+            return m_vocabulary.translate("Routine messages");
         case Kind::Requests:
             return m_vocabulary.translate("Send a request");
+        case Kind::Restarts:
+            return m_vocabulary.translate("Restart a node");
         case Kind::Crashes:
-            return m_vocabulary.translate("Crashes");
+            return m_vocabulary.translate("Crash a node");
         case Kind::Blocked:
             return sentence("Waiting: {1}", first.remark);
         default:
@@ -259,7 +271,7 @@ private:
         for (auto& entry : entries) {
             if (group.kind == Kind::Timers && isUniform) {
                 entry.detail.clear();
-            } else if (group.kind == Kind::Timers && !entry.choice.name.empty()) {
+            } else if (group.hasTimers() && !entry.choice.name.empty()) {
                 entry.detail = m_vocabulary.displayName(entry.choice.name);
             } else if (group.kind == Kind::Messages
                        && (group.title == entry.label
@@ -298,13 +310,15 @@ private:
             for (auto& entry : entries) {
                 entry.bundle = m_list.entries.size();
             }
-            m_list.entries.push_back({.choice = choices.front(),
-                                      .lines = group.deliverLines,
-                                      .label = label,
-                                      .head = label,
-                                      .color = ColorRole::Muted,
-                                      .group = m_list.groups.size(),
-                                      .isBundle = true});
+            m_list.entries.push_back(
+                {.choice = choices.front(),
+                 .lines = group.deliverLines,
+                 .label = label,
+                 .sentence = nameOfChoice(m_trace, group.deliverLines, m_vocabulary),
+                 .head = label,
+                 .color = ColorRole::Muted,
+                 .group = m_list.groups.size(),
+                 .isBundle = true});
         }
         std::ranges::move(entries, std::back_inserter(m_list.entries));
         m_list.groups.push_back(std::move(group));
@@ -315,7 +329,7 @@ private:
         constexpr std::size_t digits = 9;
         std::size_t number = 0;
         for (auto& entry : m_list.entries) {
-            if (!entry.bundle && m_list.groups[entry.group].kind < Kind::Blocked
+            if (!entry.bundle && m_list.groups[entry.group].kind <= Kind::Timers
                 && number < digits) {
                 entry.number = ++number;
             }
@@ -329,8 +343,9 @@ private:
     {
         const auto& entries = m_list.entries;
         const auto found = std::ranges::find_if(entries, [&](const ChoiceEntry& entry) {
-            const auto kind = m_list.groups[entry.group].kind;
-            return kind == Kind::Timers ? entry.choice.line == soonestTimer : kind != Kind::Blocked;
+            const auto& group = m_list.groups[entry.group];
+            return group.hasTimers() ? entry.choice.line == soonestTimer
+                                     : group.kind != Kind::Blocked;
         });
         return found != entries.end() ? static_cast<std::size_t>(found - entries.begin()) : 0;
     }
@@ -365,7 +380,7 @@ std::vector<std::string> recordedLinesAfter(const trace::Trace& trace, EventId e
 ChoiceList listChoices(const BranchPoint& point, const StopRules& rules,
                        const render::Vocabulary& vocabulary)
 {
-    auto list = ChoiceListBuilder(point, vocabulary).build(choicesAt(point));
+    auto list = ChoiceListBuilder(point, vocabulary).build(choicesAt(point, CrashChoices::Listed));
     const auto recorded = std::ranges::find(
         list.entries, recordedLinesAfter(*point.trace, point.event, rules), &ChoiceEntry::lines);
     if (recorded != list.entries.end()) {
@@ -373,33 +388,6 @@ ChoiceList listChoices(const BranchPoint& point, const StopRules& rules,
         list.recorded = list.proposed;
     }
     return list;
-}
-
-std::vector<render::PendingMark> pendingMarksOf(const ChoiceList& list, std::size_t selected)
-{
-    std::vector<render::PendingMark> marks;
-    for (std::size_t i = 0; i < list.entries.size(); ++i) {
-        const auto& entry = list.entries[i];
-        if (entry.isBundle || list.groups[entry.group].kind == ChoiceGroup::Kind::Crashes) {
-            continue;
-        }
-        const bool isHeld = entry.choice.blocker == Choice::Blocker::Held;
-        const bool isTimer = entry.choice.kind == Choice::Kind::Timer
-            || entry.choice.kind == Choice::Kind::ClientTimeout;
-        marks.push_back({.index = i,
-                         .node = entry.choice.node,
-                         .message = entry.choice.message,
-                         .label = isHeld ? entry.remark + " · " + entry.label : entry.label,
-                         .icon = isTimer ? std::optional(render::IconKind::Clock) : std::nullopt,
-                         .color = entry.choice.isLost() ? ColorRole::Muted : entry.color,
-                         .isFaint = entry.choice.isRoutine || !entry.remark.empty(),
-                         .isSelected = i == selected || entry.bundle == selected,
-                         .number = entry.number});
-    }
-    // Put faint marks, such as heartbeats, last, so that they are dropped first if a lane lacks
-    // space.
-    std::ranges::stable_sort(marks, {}, &render::PendingMark::isFaint);
-    return marks;
 }
 
 } // namespace lightcone::session

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "engine/render/drawing/drawing.h"
 #include "engine/render/drawing/vocabulary.h"
-#include "engine/render/timeline/steps.h"
 #include "engine/session/stepping/choices.h"
 #include "engine/session/stepping/stops.h"
 
@@ -19,9 +19,11 @@ struct ChoiceGroup
         Messages,
         Heartbeats,
         Timers,
+        RoutineTimers,
         Blocked, ///< messages that wait for a node, a link or the user
         Requests,
-        Crashes, ///< also restarts
+        Restarts,
+        Crashes,
     };
 
     Kind kind = Kind::Messages;
@@ -31,8 +33,12 @@ struct ChoiceGroup
     std::vector<std::string> deliverLines{};
     std::vector<std::string> dropLines{};
 
-    /// Returns true if the group's choices share one row.
-    [[nodiscard]] bool isRow() const { return kind == Kind::Timers || kind >= Kind::Requests; }
+    [[nodiscard]] bool hasTimers() const
+    {
+        return kind == Kind::Timers || kind == Kind::RoutineTimers;
+    }
+    /// Returns true if the group's choices are short, and stand side by side as chips.
+    [[nodiscard]] bool hasChips() const { return hasTimers() || kind >= Kind::Restarts; }
 };
 
 /// One choice, or a *bundle* that stands for all heartbeats in flight.
@@ -42,6 +48,7 @@ struct ChoiceEntry
     std::vector<std::string> lines{}; ///< the acts that choosing the entry executes
     std::string label{}; ///< "RequestVote, term 2"
     std::string route{}; ///< "n3 → n2"
+    std::string sentence{}; ///< "Deliver “yes” from n3 to n2"
     std::string remark{}; ///< why the event would not simply happen: "held"
     /// What tells the entry from the others of its group: "n1 → n3" and "yes".
     std::string head{};
@@ -68,16 +75,13 @@ struct ChoiceList
     std::optional<std::size_t> recorded{};
     /// The acts that deliver all messages that can arrive, in the order in which they were sent.
     std::vector<std::string> deliverLines{};
-    /// Set in a puzzle. Each message then counts as a choice, so the list has no bundle, and no
-    /// acts for several messages.
+    /// Set in a puzzle. Each message and timer then counts as a choice, so nothing is routine, and
+    /// the list has no acts for several messages.
     std::shared_ptr<const AllowedChoices> allowed{};
 };
 
 /// Returns the list for a moment: syncs, messages by round with the oldest first, heartbeats,
-/// timers, messages that cannot arrive, requests, and crashes.
+/// timers, routine timers, messages that cannot arrive, requests, restarts and crashes.
 ChoiceList listChoices(const BranchPoint&, const StopRules&, const render::Vocabulary&);
-
-/// Returns what the message diagram draws for the entries. An index refers to the list's entries.
-std::vector<render::PendingMark> pendingMarksOf(const ChoiceList&, std::size_t selected);
 
 } // namespace lightcone::session

@@ -9,7 +9,7 @@ std::vector<render::ChoiceMark> choiceMarksOf(const StepperState& state)
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const auto& entry = entries[i];
         const bool isTimer = entry.choice.kind == Choice::Kind::Timer;
-        if (entry.isSingleMessage() || isTimer) {
+        if (entry.isSingleMessage() || (isTimer && state.isListed(i))) {
             marks.push_back({i, entry.number, entry.choice.message, entry.choice.node,
                              entry.choice.name, i == state.selected()});
         }

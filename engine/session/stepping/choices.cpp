@@ -1,5 +1,6 @@
 #include "engine/session/stepping/choices.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/topology/offers.h"
 #include "engine/session/runner/simulation_states.h"
@@ -7,6 +8,7 @@
 #include "engine/session/stepping/allowed_choices.h"
 #include "engine/session/stepping/complete_step.h"
 #include "engine/sim/lines.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <algorithm>
 #include <map>
@@ -58,6 +60,14 @@ std::vector<Choice> messagesIn(const trace::Trace& trace, const trace::ClusterSt
     return messages;
 }
 
+bool isRoutineTimer(const trace::RunInfo& about, const trace::NodeState& node,
+                    const std::string& timer)
+{
+    const auto* row = trace::CardEvaluator(about, node)
+                          .firstMatching(about.card.pictures.fields, "timer." + timer);
+    return row != nullptr && row->voice == node::Voice::Routine;
+}
+
 /// Adds the pending events that a ClusterState does not show.
 void addHiddenEvents(const ScenarioRunner& run, std::vector<Choice>& choices)
 {
@@ -104,7 +114,8 @@ std::vector<Choice> choicesIn(const trace::Trace& trace, const trace::ClusterSta
                  .name = timer.name,
                  .about = timer.about,
                  .blocker = node.life == trace::Life::Paused ? Choice::Blocker::Paused
-                                                             : Choice::Blocker::None});
+                                                             : Choice::Blocker::None,
+                 .isRoutine = isRoutineTimer(trace.about(), node, timer.name)});
         }
     }
     std::ranges::stable_sort(choices, {}, &Choice::due);
@@ -128,7 +139,22 @@ void spreadAlongLinks(std::vector<trace::InFlightMessage>& flights, Instant now)
     }
 }
 
-std::vector<Choice> choicesAt(const BranchPoint& point)
+std::optional<Choice> crashOrRestartOf(const trace::RunInfo& about,
+                                       const trace::ClusterState& state, NodeId id)
+{
+    using faults::actions::Verb;
+    const auto* node = state.node(id);
+    if (node == nullptr || node->life == trace::Life::NotStarted) {
+        return std::nullopt;
+    }
+    const bool isDown = node->life == trace::Life::Crashed;
+    return Choice{.kind = isDown ? Choice::Kind::Restart : Choice::Kind::Crash,
+                  .node = id,
+                  .due = state.now,
+                  .line = lineOf(isDown ? Verb::Restart : Verb::Crash, about.nameOf(id))};
+}
+
+std::vector<Choice> choicesAt(const BranchPoint& point, CrashChoices crashes)
 {
     const auto* simulation = simulationAt(point);
     const auto run = simulation != nullptr ? simulation->replayTo(point.event) : nullptr;
@@ -150,6 +176,15 @@ std::vector<Choice> choicesAt(const BranchPoint& point)
                                .due = state.now,
                                .line = render::requestLineOf(about, state, sample),
                                .name = sample});
+        }
+    }
+    if (crashes == CrashChoices::Listed) {
+        for (const auto& member : about.members) {
+            // A restart that the scenario has planned is already listed, as a boot.
+            if (auto choice = crashOrRestartOf(about, state, member.id);
+                choice && !std::ranges::contains(choices, choice->line, &Choice::line)) {
+                choices.push_back(std::move(*choice));
+            }
         }
     }
     return choices;

@@ -22,7 +22,7 @@ struct Choice
         ClientTimeout, ///< a client's timeout, or the end of its pause
         Arrival, ///< the next request of an open-loop load
         Request, ///< a new request of a free client
-        Crash, ///< listed only in a puzzle, like Restart
+        Crash,
         Restart,
     };
     /// Why the event would not simply happen.
@@ -37,7 +37,8 @@ struct Choice
     std::string name{}; ///< the name of a Timer, or the words of a Request
     std::uint64_t about = 0; ///< for a Timer: what it is about
     Blocker blocker = Blocker::None;
-    bool isRoutine = false; ///< true for a heartbeat or its response
+    /// True for a heartbeat or its response, and for a timer that the card calls routine.
+    bool isRoutine = false;
 
     [[nodiscard]] bool isLost() const
     {
@@ -64,9 +65,16 @@ struct BranchPoint
     std::shared_ptr<const AllowedChoices> allowed{}; ///< nullptr outside a puzzle
 };
 
+/// Returns the choice that crashes the node, or that restarts it if it is down. Returns nullopt if
+/// the node has not started yet.
+std::optional<Choice> crashOrRestartOf(const trace::RunInfo&, const trace::ClusterState&, NodeId);
+
+/// Whether crashes and restarts are choices. A puzzle decides that itself.
+enum class CrashChoices : std::uint8_t { Omitted, Listed };
+
 /// Returns all that can happen next, soonest first, and then a few requests that the run's mode
 /// accepts. Only a simulation lists boots, syncs and the clients' timeouts.
-std::vector<Choice> choicesAt(const BranchPoint&);
+std::vector<Choice> choicesAt(const BranchPoint&, CrashChoices = CrashChoices::Omitted);
 
 /// A copy of a run after some further acts.
 struct Preview

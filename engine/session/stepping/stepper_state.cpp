@@ -18,28 +18,6 @@ std::optional<std::size_t> indexOfEntry(const ChoiceList& list, Predicate matche
         : std::nullopt;
 }
 
-std::string englishVerbOf(const Choice& choice)
-{
-    using Kind = Choice::Kind;
-    switch (choice.kind) {
-    case Kind::Message:
-        return choice.isLost() ? "Lose" : "Deliver";
-    case Kind::Boot:
-        return "Start";
-    case Kind::Sync:
-        return "Finish";
-    case Kind::Request:
-    case Kind::Arrival:
-        return "Send";
-    case Kind::Crash:
-        return "Crash";
-    case Kind::Restart:
-        return "Restart";
-    default:
-        return "Fire";
-    }
-}
-
 } // namespace
 
 std::optional<StepCommand> stepCommandOfKey(char key, bool hasShift)
@@ -53,55 +31,112 @@ std::optional<StepCommand> stepCommandOfKey(char key, bool hasShift)
     return found != commands.end() ? std::optional(found->second) : std::nullopt;
 }
 
-std::string verbOfChoice(const Choice& choice, const render::Vocabulary& vocabulary)
-{
-    const auto verb = englishVerbOf(choice);
-    return vocabulary.phrases ? vocabulary.phrases->find("menu/" + verb).value_or(verb) : verb;
-}
-
 SteppingMoment steppingMomentAt(const BranchPoint& point, const StopRules& rules,
                                 const render::Vocabulary& vocabulary)
 {
-    return {listChoices(point, rules, vocabulary),
-            latestHeadline({*point.trace, point.states.get(), point.event, vocabulary}),
-            point.allowed ? point.allowed->choiceActsIn(*point.trace, point.event).size()
-                          : choiceCountAt(*point.trace, point.event, rules)};
+    const EventId firstOfChoice(previousStop(*point.trace, point.event, rules).value + 1);
+    return {
+        listChoices(point, rules, vocabulary),
+        latestHeadline({*point.trace, point.states.get(), point.event, vocabulary}, firstOfChoice),
+        point.allowed ? point.allowed->choiceActsIn(*point.trace, point.event).size()
+                      : choiceCountAt(*point.trace, point.event, rules)};
 }
 
-StepperState::StepperState(std::shared_ptr<const SteppingMoment> moment)
+bool SteppingOptions::* SteppingOptions::unfolding(ChoiceGroup::Kind kind)
+{
+    return kind == ChoiceGroup::Kind::Heartbeats   ? &SteppingOptions::showsRoutineMessages
+        : kind == ChoiceGroup::Kind::RoutineTimers ? &SteppingOptions::showsRoutineTimers
+                                                   : nullptr;
+}
+
+StepperState::StepperState(std::shared_ptr<const SteppingMoment> moment, SteppingOptions options)
     : m_moment(std::move(moment))
+    , m_options(options)
     , m_selected(list().proposed)
 {
 }
 
+void StepperState::setOptions(const SteppingOptions& options)
+{
+    const bool wasListed = isListed(selected());
+    m_options = options;
+    if (wasListed && !isListed(selected())) {
+        select(list().proposed);
+    }
+}
+
 const ChoiceEntry* StepperState::selectedEntry() const
 {
-    return m_selected < list().entries.size() ? &list().entries[m_selected] : nullptr;
+    return selected() < list().entries.size() ? &list().entries[selected()] : nullptr;
 }
 
 bool StepperState::select(std::size_t index)
 {
-    return index < list().entries.size() && std::exchange(m_selected, index) != index;
+    if (index >= list().entries.size()) {
+        return false;
+    }
+    const auto before = selected();
+    m_selected = index;
+    m_hovered.reset();
+    m_tapped.reset();
+    return index != before;
 }
 
-std::vector<std::size_t> StepperState::listedEntries(bool unfoldsBundle) const
+bool StepperState::hover(std::optional<std::size_t> index)
+{
+    const auto hovered = index < list().entries.size() ? index : std::nullopt;
+    return std::exchange(m_hovered, hovered) != hovered;
+}
+
+bool StepperState::tap(std::size_t index)
+{
+    if (index >= list().entries.size()) {
+        return false;
+    }
+    const bool isSecond = m_tapped == index;
+    select(index);
+    m_tapped = index;
+    return isSecond;
+}
+
+bool StepperState::isListed(std::size_t index) const
+{
+    if (index >= list().entries.size()) {
+        return false;
+    }
+    const auto& entry = list().entries[index];
+    const auto kind = list().groups[entry.group].kind;
+    const bool isFoldable = entry.bundle || kind == ChoiceGroup::Kind::RoutineTimers;
+    return !isFoldable || index == list().proposed || m_options.*SteppingOptions::unfolding(kind);
+}
+
+std::vector<std::size_t> StepperState::listedEntries() const
 {
     std::vector<std::size_t> listed;
     for (std::size_t i = 0; i < list().entries.size(); ++i) {
-        if (!list().entries[i].bundle || unfoldsBundle || selectedEntry()->bundle) {
+        if (isListed(i)) {
             listed.push_back(i);
         }
     }
     return listed;
 }
 
-std::optional<std::size_t> StepperState::neighbour(int distance, bool unfoldsBundle) const
+std::size_t StepperState::highlighted() const
 {
-    const auto listed = listedEntries(unfoldsBundle);
-    const auto index = std::ranges::find(listed, m_selected) - listed.begin() + distance;
-    return index >= 0 && index < std::ssize(listed)
-        ? std::optional(listed[static_cast<std::size_t>(index)])
-        : std::nullopt;
+    const auto* entry = selectedEntry();
+    return entry == nullptr || isListed(selected()) ? selected()
+                                                    : entry->bundle.value_or(selected());
+}
+
+std::optional<std::size_t> StepperState::neighbour(bool isNext) const
+{
+    const auto listed = listedEntries();
+    if (isNext) {
+        const auto next = std::ranges::upper_bound(listed, selected());
+        return next != listed.end() ? std::optional(*next) : std::nullopt;
+    }
+    const auto own = std::ranges::lower_bound(listed, selected());
+    return own != listed.begin() ? std::optional(*std::prev(own)) : std::nullopt;
 }
 
 std::optional<std::size_t> StepperState::entryOfMessage(EventId message) const
@@ -168,12 +203,12 @@ std::vector<std::size_t> StepperState::missingPreviews() const
     constexpr std::size_t maxUnselected = 24;
     std::vector<std::size_t> indexes;
     for (auto index = std::min(list().entries.size(), maxUnselected); index > 0; --index) {
-        if (index - 1 != m_selected && !m_previews.contains(index - 1)) {
+        if (index - 1 != selected() && !m_previews.contains(index - 1)) {
             indexes.push_back(index - 1);
         }
     }
     if (awaitsPreview()) {
-        indexes.push_back(m_selected);
+        indexes.push_back(selected());
     }
     return indexes;
 }
@@ -189,7 +224,7 @@ void StepperState::setPreview(std::size_t index, std::optional<PreviewSummary> p
 const PreviewSummary* StepperState::previewOf(std::size_t index) const
 {
     const auto found = m_previews.find(index);
-    if (found == m_previews.end()) {
+    if (found == m_previews.end() || m_options.hidesFuture) {
         return nullptr;
     }
     const auto& preview = found->second;
@@ -198,7 +233,38 @@ const PreviewSummary* StepperState::previewOf(std::size_t index) const
 
 bool StepperState::awaitsPreview() const
 {
-    return selectedEntry() != nullptr && !m_previews.contains(m_selected);
+    return selectedEntry() != nullptr && !m_previews.contains(selected());
+}
+
+std::vector<render::PendingMark> pendingMarksOf(const StepperState& state)
+{
+    const auto& list = state.list();
+    const auto selected = state.selected();
+    std::vector<render::PendingMark> marks;
+    for (std::size_t i = 0; i < list.entries.size(); ++i) {
+        const auto& entry = list.entries[i];
+        const auto& group = list.groups[entry.group];
+        if (entry.isBundle || group.kind >= ChoiceGroup::Kind::Restarts
+            || (group.hasTimers() && !state.isListed(i))) {
+            continue;
+        }
+        const bool isHeld = entry.choice.blocker == Choice::Blocker::Held;
+        const bool isTimer = entry.choice.kind == Choice::Kind::Timer
+            || entry.choice.kind == Choice::Kind::ClientTimeout;
+        marks.push_back({.index = i,
+                         .node = entry.choice.node,
+                         .message = entry.choice.message,
+                         .label = isHeld ? entry.remark + " · " + entry.label : entry.label,
+                         .icon = isTimer ? std::optional(render::IconKind::Clock) : std::nullopt,
+                         .color = entry.choice.isLost() ? render::ColorRole::Muted : entry.color,
+                         .isFaint = entry.choice.isRoutine || !entry.remark.empty(),
+                         .isSelected = i == selected || entry.bundle == selected,
+                         .number = entry.number});
+    }
+    // Put faint marks, such as heartbeats, last, so that they are dropped first if a lane lacks
+    // space.
+    std::ranges::stable_sort(marks, {}, &render::PendingMark::isFaint);
+    return marks;
 }
 
 } // namespace lightcone::session

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/render/timeline/steps.h"
 #include "engine/session/stepping/choice_list.h"
 #include "engine/session/stepping/step_summary.h"
 
@@ -23,9 +24,6 @@ enum class StepCommand : std::uint8_t {
 /// Returns the command of a key. `key` is an upper-case letter, or '\n' for Enter.
 std::optional<StepCommand> stepCommandOfKey(char key, bool hasShift);
 
-/// Returns the label of StepCommand::Take for a choice: "Deliver" or "Fire".
-std::string verbOfChoice(const Choice&, const render::Vocabulary&);
-
 /// All that manual stepping shows for one moment, except the previews.
 struct SteppingMoment
 {
@@ -37,6 +35,18 @@ struct SteppingMoment
 /// Replays the simulation, so a window calls this on another thread.
 SteppingMoment steppingMomentAt(const BranchPoint&, const StopRules&, const render::Vocabulary&);
 
+/// What the user has chosen to see. The host passes the options from one moment to the next.
+struct SteppingOptions
+{
+    bool showsRoutineMessages = false;
+    bool showsRoutineTimers = false;
+    bool hidesFuture = false; ///< true to hide the previews, and the steps after the cursor
+
+    /// Returns the option that unfolds a group, or nullptr if such a group is never folded.
+    static bool SteppingOptions::* unfolding(ChoiceGroup::Kind);
+    friend bool operator==(const SteppingOptions&, const SteppingOptions&) = default;
+};
+
 /// The state of manual stepping at one moment: the list, the selected entry and the known previews.
 /// The host computes the moment and the previews, and executes the lines of a command.
 class StepperState
@@ -44,22 +54,39 @@ class StepperState
 public:
     /// Begins with the proposed entry selected.
     explicit StepperState(
-        std::shared_ptr<const SteppingMoment> = std::make_shared<SteppingMoment>());
+        std::shared_ptr<const SteppingMoment> = std::make_shared<SteppingMoment>(),
+        SteppingOptions = {});
 
     [[nodiscard]] const std::shared_ptr<const SteppingMoment>& moment() const { return m_moment; }
     [[nodiscard]] const ChoiceList& list() const { return m_moment->list; }
 
-    [[nodiscard]] std::size_t selected() const { return m_selected; }
+    [[nodiscard]] const SteppingOptions& options() const { return m_options; }
+    /// If the selected entry gets folded, selects the proposed entry.
+    void setOptions(const SteppingOptions&);
+
+    /// Returns the entry that is previewed, and to which commands apply: the hovered entry, if any.
+    [[nodiscard]] std::size_t selected() const { return m_hovered.value_or(m_selected); }
+    [[nodiscard]] bool isHovered() const { return m_hovered.has_value(); }
+    /// Returns true if the mouse or a finger has selected the entry.
+    [[nodiscard]] bool isPointedAt() const { return m_hovered || m_tapped; }
     /// Returns nullptr if the list is empty.
     [[nodiscard]] const ChoiceEntry* selectedEntry() const;
     /// Returns false if the entry was selected already, or does not exist.
     bool select(std::size_t index);
+    /// Selects an entry until the pointer leaves it, which nullopt reports. So a pointer that only
+    /// crosses a crash does not change what the next key takes. Returns true if the hover changes.
+    bool hover(std::optional<std::size_t> index);
+    /// Selects an entry that a finger has tapped. Returns true at the second tap, which takes it.
+    bool tap(std::size_t index);
 
-    /// Returns the entries that have a row. The members of a bundle have none unless the bundle is
-    /// unfolded, or one of them is selected.
-    [[nodiscard]] std::vector<std::size_t> listedEntries(bool unfoldsBundle) const;
-    /// Returns the listed entry that is `distance` entries after the selected one, if any.
-    [[nodiscard]] std::optional<std::size_t> neighbour(int distance, bool unfoldsBundle) const;
+    /// Returns true if the entry has a row. Of a folded group, only the bundle and the proposed
+    /// entry have one. The selection has no influence, so that rows do not move under the pointer.
+    [[nodiscard]] bool isListed(std::size_t index) const;
+    [[nodiscard]] std::vector<std::size_t> listedEntries() const;
+    /// Returns the entry whose row is highlighted: the selected entry, or the bundle that hides it.
+    [[nodiscard]] std::size_t highlighted() const;
+    /// Returns the listed entry before or after the selected one, if any.
+    [[nodiscard]] std::optional<std::size_t> neighbour(bool isNext) const;
     [[nodiscard]] std::optional<std::size_t> entryOfMessage(EventId message) const;
     [[nodiscard]] std::optional<std::size_t> entryWithNumber(std::size_t number) const;
 
@@ -71,7 +98,7 @@ public:
     [[nodiscard]] std::vector<std::size_t> missingPreviews() const;
     /// Pass nullopt if the entry has no preview, as in a run that is not a simulation.
     void setPreview(std::size_t index, std::optional<PreviewSummary>);
-    /// Returns nullptr if the entry has no preview, or none yet.
+    /// Returns nullptr if the entry has no preview, or none yet, or if previews are hidden.
     [[nodiscard]] const PreviewSummary* previewOf(std::size_t index) const;
     [[nodiscard]] bool awaitsPreview() const;
 
@@ -79,8 +106,14 @@ private:
     [[nodiscard]] std::vector<std::string> unrestrictedLinesOf(StepCommand) const;
 
     std::shared_ptr<const SteppingMoment> m_moment;
+    SteppingOptions m_options;
     std::size_t m_selected;
+    std::optional<std::size_t> m_hovered;
+    std::optional<std::size_t> m_tapped;
     std::map<std::size_t, std::optional<PreviewSummary>> m_previews;
 };
+
+/// Returns what the message diagram draws for the entries. An index refers to the list's entries.
+std::vector<render::PendingMark> pendingMarksOf(const StepperState&);
 
 } // namespace lightcone::session

@@ -257,6 +257,38 @@ TEST_P(SteppingWalk, EachChoiceIsOneStopBackAndForward)
     }
 }
 
+/// The states of the nodes are the oracle for the crashes and restarts of the list.
+TEST_P(SteppingWalk, EachNodeCanCrashOrRestartAndFoldingHidesOnlyRoutine)
+{
+    Dice dice(2);
+    const SteppedRun run(fmt::format("cluster {} clients=3", GetParam()), Stepping::CompletesSyncs);
+    for (int step = 0; step < 30 && !HasFailure(); ++step) {
+        const auto point = run.end();
+        StepperState state(std::make_shared<SteppingMoment>(steppingMomentAt(point, {}, {})));
+        const auto& entries = state.list().entries;
+        const auto nodes = point.states->at(point.event);
+        for (const auto& member : point.trace->about().members) {
+            const auto life = nodes.node(member.id)->life;
+            const auto countOf = [&](const std::string& verb) {
+                return std::ranges::count(entries, std::vector{verb + " " + member.name},
+                                          &ChoiceEntry::lines);
+            };
+            EXPECT_EQ(countOf("crash"), life == trace::Life::Up ? 1 : 0);
+            EXPECT_EQ(countOf("restart"), life == trace::Life::Crashed ? 1 : 0);
+        }
+        EXPECT_LT(state.selectedEntry()->choice.kind, Choice::Kind::Crash);
+        const auto listed = state.listedEntries();
+        EXPECT_THAT(listed, testing::Contains(state.selected()));
+        for (std::size_t i = 0; i < entries.size(); ++i) {
+            EXPECT_TRUE(state.isListed(i)
+                        || (entries[i].choice.isRoutine && entries[i].number == 0));
+            state.hover(i);
+            EXPECT_EQ(state.listedEntries(), listed);
+        }
+        ASSERT_TRUE(run.session().actTogether(randomCommand(dice, run, state), point.event, {}));
+    }
+}
+
 TEST_P(SteppingWalk, PreviewsAreRoundedAndTranslated)
 {
     Dice dice(1);
@@ -277,9 +309,10 @@ TEST_P(SteppingWalk, PreviewsAreRoundedAndTranslated)
         }
         for (const auto& text : texts) {
             EXPECT_FALSE(std::regex_search(text, longFraction)) << text;
-            EXPECT_THAT(text,
-                        testing::Not(testing::ContainsRegex(
-                            "^(Then|Changes|Sends|Deliver|Drop|Fire|Timers|Waiting)|pick #")));
+            EXPECT_THAT(
+                text,
+                testing::Not(testing::ContainsRegex("^(Then|Changes|Sends|Deliver|Drop|Fire|Timers|"
+                                                    "Routine|Crash|Restart|Waiting)|pick #")));
         }
         ASSERT_TRUE(run.session().actTogether(lines, point.event, {}));
     }

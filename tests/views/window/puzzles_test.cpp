@@ -74,20 +74,19 @@ protected:
             << visibleText();
     }
 
-    /// Clicks the choice in the list, and then its first button.
+    /// Hovers over the choice in the list, and then clicks it.
     void choose(const std::string& choice)
     {
         const auto line = lessons::lineOfNamedChoice(choice, *run().trace(), *stepper().allowed(),
                                                      EventId(run().eventCount()));
         for (auto* row : window().findChildren<panels::stepping::ChoiceRow*>()) {
             if (row->isVisible() && stepper().entries().at(row->index()).choice.line == line) {
-                QTest::mouseClick(row, Qt::LeftButton);
-                settle();
-                EXPECT_THAT(visibleText(), Not(HasSubstr("would violate")));
+                hoverOver(*row, {20, 10});
+                EXPECT_THAT(window().findChild<QLabel*>("preview")->accessibleName().toStdString(),
+                            Not(HasSubstr("would violate")));
                 const auto* lastStep = window().findChild<QLabel*>("lastStep");
-                EXPECT_GE(lastStep->height(), lastStep->heightForWidth(lastStep->width()));
-                auto& details = child<panels::stepping::ChoiceDetails>();
-                return clickButton(details, details.findChild<QToolButton*>()->text());
+                EXPECT_GE(lastStep->height(), lastStep->sizeHint().height());
+                return take(*row);
             }
         }
         FAIL() << choice << " is not among\n" << listedChoices();

@@ -39,8 +39,7 @@ protected:
     void fire(const char* timer, const char* node)
     {
         take(QStringLiteral("^%1 timer, %2")
-                 .arg(QString::fromLatin1(timer), QString::fromLatin1(node)),
-             "Fire");
+                 .arg(QString::fromLatin1(timer), QString::fromLatin1(node)));
     }
 
     void expectSolved()

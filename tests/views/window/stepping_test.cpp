@@ -20,7 +20,10 @@ class ManualStepping : public SteppingWindow
 protected:
     [[nodiscard]] std::string previewText() const
     {
-        return window().findChild<QLabel*>(QStringLiteral("preview"))->text().toStdString();
+        return window()
+            .findChild<QLabel*>(QStringLiteral("preview"))
+            ->accessibleName()
+            .toStdString();
     }
 
     [[nodiscard]] std::vector<std::string> violatedInvariants() const
@@ -36,7 +39,7 @@ protected:
 
     void fireElection(const char* node)
     {
-        take(QStringLiteral("^election timer, ") + QString::fromLatin1(node), "Fire");
+        take(QStringLiteral("^election timer, ") + QString::fromLatin1(node));
     }
 
     /// Delivers the messages in flight, round after round, until the condition holds.
@@ -45,7 +48,7 @@ protected:
     {
         for (int round = 0; round < 30 && !holds() && !HasFatalFailure(); ++round) {
             if (!hasDeliverableMessage()) {
-                clickButton(child<panels::stepping::SteppingView>(), "Fire");
+                press(Qt::Key_Return);
             } else {
                 press(Qt::Key_A);
             }
@@ -98,7 +101,7 @@ TEST_F(ManualStepping, BuildsDuellingProposers)
     for (int round = 0; round < 2; ++round) {
         for (const auto* proposer : {"n1", "n2"}) {
             exchange(proposer, "n3"); // its accept is refused
-            take(QStringLiteral("^back-off timer, ") + proposer, "Fire");
+            take(QStringLiteral("^back-off timer, ") + proposer);
             exchange(proposer, "n3");
         }
     }
@@ -142,23 +145,24 @@ TEST_F(ManualStepping, BuildsTheLostCommitOfFigure8)
     fireElection("n5");
     exchange("n5", "n3");
     deliver("n5", "n4");
-    selectRow(", n4 → n5$");
+    hoverRow(", n4 → n5$");
     EXPECT_THAT(previewText(), HasSubstr("This would violate “leader completeness”"));
     EXPECT_THAT(violatedInvariants(), testing::IsEmpty());
     deliver("n4", "n5");
     EXPECT_THAT(violatedInvariants(), testing::ElementsAre("leader completeness"));
-    EXPECT_THAT(window().findChild<QLabel*>(QStringLiteral("lastStep"))->text().toStdString(),
-                HasSubstr("This violates “leader completeness”"));
+    EXPECT_THAT(
+        window().findChild<QLabel*>(QStringLiteral("lastStep"))->accessibleName().toStdString(),
+        HasSubstr("This violates “leader completeness”"));
 }
 
 TEST_F(ManualStepping, BuildsABlockedTwoPhaseCommit)
 {
     beginStepping("two_phase_commit clients=4");
-    take("^transact .write a 1", "Send");
+    take("^transact .write a 1");
     deliverUntil([this] { return field("p1", "phase") == "inDoubt"; });
     actOnNode("tm1", "Crash");
     for (int round = 0; round < 3; ++round) {
-        take("^inquiry timer, p1", "Fire");
+        take("^inquiry timer, p1");
         while (hasDeliverableMessage() && !HasFatalFailure()) {
             press(Qt::Key_A);
         }
@@ -171,7 +175,7 @@ TEST_F(ManualStepping, BuildsABlockedTwoPhaseCommit)
 TEST_F(ManualStepping, BuildsACompensatedSaga)
 {
     beginStepping("saga clients=4");
-    take("price=9000", "Send");
+    take("price=9000");
     deliverUntil([this] { return field("flights", "data.seats") == "49"; });
     deliverUntil([this] { return bool(lastEventOf(trace::Kind::Reply)); });
     EXPECT_EQ(field("flights", "data.seats"), "50");
@@ -258,9 +262,9 @@ TEST_F(ManualStepping, HeartbeatsShareOneRow)
     while (hasDeliverableMessage() && !HasFatalFailure()) {
         press(Qt::Key_A);
     }
-    take("^heartbeat timer, n1", "Fire");
+    take("^heartbeat timer, n1");
     EXPECT_EQ(rowMatching("^heartbeat, n1 → n2"), nullptr);
-    selectRow("^4 routine messages");
+    hoverRow("^4 routine messages");
     clickButton(window(), "Show");
     EXPECT_NE(rowMatching("^heartbeat, n1 → n2"), nullptr);
 }
@@ -339,7 +343,7 @@ TEST_F(ManualStepping, MessagesForACrashedNodeAreListedAndDroppedTogether)
     fireElection("n3");
     actOnNode("n2", "Crash");
     EXPECT_THAT(visibleText(), HasSubstr("Waiting: n2 is down"));
-    selectRow("n1 → n2 · n2 is down");
+    hoverRow("n1 → n2 · n2 is down");
     press(Qt::Key_D, Qt::ShiftModifier);
     EXPECT_THAT(listedChoices(), testing::Not(HasSubstr("→ n2")));
     EXPECT_THAT(listedChoices(), HasSubstr("n1 → n3"));
@@ -370,20 +374,22 @@ TEST_F(ManualStepping, ASeededWalkSeesTheSameStatesBackAndForward)
     EXPECT_EQ(run().snapshot().branches.size(), 1U);
 }
 
-TEST_F(ManualStepping, TheWindowShowsOnlyWhatSteppingNeeds)
+TEST_F(ManualStepping, TheListShowsFewButtonsAndItsKeys)
 {
     beginStepping("raft nodes=3 preVote=false");
     fireElection("n1");
     QStringList buttons;
-    for (const auto* button : window().findChildren<QAbstractButton*>()) {
-        if (button->isVisible() && !button->text().isEmpty()) {
-            buttons << button->text().trimmed();
+    for (const auto* button :
+         child<panels::stepping::SteppingView>().findChildren<QAbstractButton*>()) {
+        if (button->isVisible()) {
+            buttons << button->text();
         }
     }
     EXPECT_THAT(buttons,
-                testing::IsSubsetOf({"Ctrl+K Commands…", "main ▾", "Deliver all", "Drop all",
-                                     "Deliver", "Drop", "•••", "Other requests", "?", "Step back",
-                                     "Play", "Step", "Speed"}));
+                testing::UnorderedElementsAre("Deliver all", "Drop all", "Drop", "•••",
+                                              "Other requests", "Hide previews"));
+    EXPECT_THAT(window().findChild<QLabel*>("steppingKeys")->text().toStdString(),
+                testing::AllOf(HasSubstr("Enter"), HasSubstr("1–9"), HasSubstr("D:")));
 }
 
 } // namespace

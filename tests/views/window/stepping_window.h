@@ -2,7 +2,7 @@
 
 #include "tests/views/window/real_window.h"
 #include "views/common/run/stepping/manual_stepper.h"
-#include "views/panels/stepping/choice_details.h"
+#include "views/common/theme/text.h"
 #include "views/panels/stepping/choice_row.h"
 #include "views/panels/stepping/stepping_view.h"
 #include "views/panels/timeline/timeline.h"
@@ -92,20 +92,41 @@ protected:
         return found;
     }
 
-    void selectRow(const QString& pattern)
+    void hoverOver(QWidget& widget, QPointF at)
     {
-        auto* row = rowMatching(pattern);
-        ASSERT_NE(row, nullptr) << pattern.toStdString() << " is not among\n" << listedChoices();
-        QTest::mouseClick(row, Qt::LeftButton, {}, {20, 10});
+        QMouseEvent move(QEvent::MouseMove, at, widget.mapToGlobal(at), Qt::NoButton, {}, {});
+        QCoreApplication::sendEvent(&widget, &move);
         settle();
     }
 
-    /// Selects a row, and clicks one of its buttons.
-    void take(const QString& pattern, const QString& button = QStringLiteral("Deliver"))
+    /// Moves the mouse onto a row, and returns the row. Returns nullptr after a failure.
+    panels::stepping::ChoiceRow* hoverRow(const QString& pattern)
     {
-        selectRow(pattern);
-        if (!HasFatalFailure()) {
-            clickButton(child<panels::stepping::ChoiceDetails>(), button);
+        auto* row = rowMatching(pattern);
+        if (row == nullptr) {
+            [&] { FAIL() << pattern.toStdString() << " is not among\n" << listedChoices(); }();
+        } else {
+            hoverOver(*row, {20, 10});
+        }
+        return row;
+    }
+
+    /// Clicks a row, or the row's button with that text.
+    void take(panels::stepping::ChoiceRow& row, const QString& button = {})
+    {
+        hoverOver(row, {20, 10});
+        if (button.isEmpty()) {
+            QTest::mouseClick(&row, Qt::LeftButton, {}, {20, 10});
+            settle();
+        } else {
+            clickButton(row, button);
+        }
+    }
+
+    void take(const QString& pattern, const QString& button = {})
+    {
+        if (auto* row = hoverRow(pattern)) {
+            take(*row, button);
         }
     }
 
@@ -158,20 +179,10 @@ protected:
         return QPointF(centre.x, centre.y).toPoint();
     }
 
-    /// Selects a node, and triggers the entry of its menu whose text begins with `verb`.
+    /// Takes the choice that crashes or restarts a node.
     void actOnNode(const char* name, const QString& verb)
     {
-        auto& nodes = child<panels::topology::Topology>();
-        QTest::mouseClick(&nodes, Qt::LeftButton, {}, cardOf(name));
-        settle();
-        const std::unique_ptr<QMenu> menu(nodes.selectionMenu());
-        for (auto* action : menu->actions()) {
-            if (action->isEnabled() && action->text().startsWith(verb)) {
-                action->trigger();
-                return settle();
-            }
-        }
-        FAIL() << "no entry " << verb.toStdString();
+        take(QStringLiteral("^%1 %2,").arg(verb, QString::fromLatin1(name)));
     }
 
     /// Moves the mouse along the entry, and clicks. Qt 6.8 closes a menu at a click, without

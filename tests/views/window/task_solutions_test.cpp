@@ -89,6 +89,8 @@ protected:
                 && choice.from == idOf(name.from.source.text.c_str())
                 && choice.node == idOf(name.to.source.text.c_str());
         };
+        stepper().setOptions({.showsRoutineMessages = true, .showsRoutineTimers = true});
+        settle();
         std::map<EventId, panels::stepping::ChoiceRow*> rows;
         for (auto* row : window().findChildren<panels::stepping::ChoiceRow*>()) {
             if (row->isVisible() && isMeant(stepper().entries().at(row->index()).choice)) {
@@ -97,14 +99,9 @@ protected:
         }
         const auto number = message != nullptr ? message->name.value().number : 1;
         ASSERT_GE(rows.size(), number) << listedChoices();
-        QTest::mouseClick(std::next(rows.begin(), number - 1)->second, Qt::LeftButton);
-        settle();
         const bool drops =
             message != nullptr && message->verb == faults::actions::Verb::DropMessage;
-        clickButton(child<panels::stepping::ChoiceDetails>(),
-                    timer != nullptr ? "Fire"
-                        : drops      ? "Drop"
-                                     : "Deliver");
+        take(*std::next(rows.begin(), number - 1)->second, drops ? "Drop" : "");
     }
 
     /// Returns true if a request of a scenario line, or of the user, has no response yet.

@@ -1,19 +1,19 @@
 #include "views/panels/stepping/choice_list_view.h"
 
-#include "views/common/run/stepping/act_menus.h"
 #include "views/common/theme/text.h"
-#include "views/panels/stepping/choice_details.h"
+#include "views/panels/stepping/choice_button.h"
 #include "views/panels/stepping/choice_row.h"
+#include "views/panels/stepping/choice_sheet.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
 #include <QLabel>
-#include <QMenu>
 #include <QScrollBar>
 #include <QTimer>
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace lightcone::panels::stepping {
 
@@ -31,49 +31,59 @@ constexpr std::size_t rowsAtOnce = 40;
 class GroupTitle final : public QLabel
 {
 public:
-    explicit GroupTitle(const QString& title)
+    GroupTitle(const common::theme::Theme& theme, const session::ChoiceGroup& group,
+               bool isPresented)
     {
+        using common::theme::FontSize;
+        const auto title = q(group.title);
+        const auto own = isPresented ? theme.font(render::Typeface::Ui, FontSize::large)
+                                     : theme.font(render::Typeface::UiBold, FontSize::body);
+        const auto color = theme.colorOf(isPresented ? render::ColorRole::Text : group.color);
+        setStyleSheet(QStringLiteral("QLabel { color: %1; font-size: %2pt; font-weight: %3; }")
+                          .arg(color.name(), QString::number(own.pointSizeF()),
+                               QString::number(own.weight())));
         setTextFormat(Qt::PlainText);
         setAccessibleName(title);
-        setToolTip(plainTooltip(title));
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         setText(title);
+        m_wholeWidth = QFontMetrics(own).horizontalAdvance(title) + 2;
     }
+
+    [[nodiscard]] int wholeWidth() const { return m_wholeWidth; }
 
 protected:
     void resizeEvent(QResizeEvent* /*event*/) override
     {
         setText(fontMetrics().elidedText(accessibleName(), Qt::ElideRight, contentsRect().width()));
+        setToolTip(text() == accessibleName() ? QString() : plainTooltip(accessibleName()));
     }
+
+private:
+    int m_wholeWidth = 0;
 };
 
-} // namespace
-
-QToolButton* makeStepLink(const QString& text, const QString& hint, QWidget* parent)
+int widthOfLinks(const std::vector<QToolButton*>& links)
 {
-    auto* button = new QToolButton(parent);
-    button->setText(text);
-    button->setToolTip(hint);
-    button->setProperty("link", true);
-    button->setProperty("flush", true);
-    button->setFocusPolicy(Qt::NoFocus); // each link has a keyboard shortcut
-    return button;
+    int width = 0;
+    for (const auto* link : links) {
+        width += link->sizeHint().width() + Space::small;
+    }
+    return width;
 }
+
+} // namespace
 
 ChoiceListView::ChoiceListView(const common::theme::Theme& theme, common::run::RunView& run,
                                QWidget* parent)
     : QScrollArea(parent)
     , m_theme(theme)
-    , m_run(run)
     , m_stepper(run.stepper())
-    , m_lines(new QVBoxLayout(new QWidget(this)))
-    , m_details(new ChoiceDetails(theme, run, m_lines->parentWidget()))
+    , m_commands(run, *this)
+    , m_sheet(new ChoiceSheet(theme, this))
+    , m_lines(new QVBoxLayout(m_sheet))
     , m_maxRowsOfGroup(rowsAtOnce)
 {
-    m_lines->setContentsMargins(0, 0, 0, 0);
-    m_lines->setSpacing(0);
-    m_lines->parentWidget()->setMinimumWidth(1);
-    setWidget(m_lines->parentWidget());
+    setWidget(m_sheet);
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
@@ -82,69 +92,123 @@ ChoiceListView::ChoiceListView(const common::theme::Theme& theme, common::run::R
          {&ManualStepper::listChanged, &ManualStepper::modeChanged, &ManualStepper::previewAdded}) {
         connect(&m_stepper, signal, this, &ChoiceListView::refresh);
     }
-    // The layout places the rows only when the event loop runs again.
-    connect(&m_stepper, &ManualStepper::listChanged, this, [this] {
-        QTimer::singleShot(0, this, [this] {
-            const auto selected =
-                std::ranges::find(m_shown, m_stepper.state().selected(),
-                                  [](const auto& each) { return each.row->index(); });
-            if (selected != m_shown.end()) {
-                ensureWidgetVisible(m_details, 0, 0);
-                ensureWidgetVisible(selected->line, 0, Space::section);
-            }
-        });
-    });
-    connect(&theme, &common::theme::Theme::changed, this, [this] {
-        m_builtMoment.reset();
-        refresh();
-    });
+    connect(&theme, &common::theme::Theme::changed, this, &ChoiceListView::refreshAnew);
     refresh();
+}
+
+void ChoiceListView::setPresented(bool presented)
+{
+    if (std::exchange(m_isPresented, presented) != presented) {
+        refreshAnew();
+    }
 }
 
 void ChoiceListView::resizeEvent(QResizeEvent* event)
 {
     QScrollArea::resizeEvent(event);
-    // The number of chips per row depends on the width.
-    if (m_builtWidth != width()) {
-        m_builtMoment.reset();
-        refresh();
+    // The number of chips per line depends on the width, and the room for previews on the height.
+    if (m_builtSize != size()) {
+        refreshAnew();
     }
+}
+
+void ChoiceListView::leaveEvent(QEvent* /*event*/)
+{
+    m_stepper.hover(std::nullopt);
 }
 
 void ChoiceListView::showAllRequests()
 {
-    if (m_run.trace()) {
-        auto* menu = new QMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        common::run::ActMenus::addRequestCommands(*menu, m_run);
-        menu->popup(underMouse() ? QCursor::pos() : mapToGlobal(rect().center()));
-    }
+    m_commands.showAllRequests(underMouse() ? QCursor::pos() : mapToGlobal(rect().center()));
+}
+
+void ChoiceListView::refreshAnew()
+{
+    m_builtSize = {};
+    refresh();
 }
 
 void ChoiceListView::refresh()
 {
     const auto& state = m_stepper.state();
-    if (m_builtMoment != state.moment() || m_builtEntries != state.listedEntries(m_unfoldsBundle)
-        || std::ranges::none_of(
-            m_shown, [&](const auto& each) { return each.row->index() == state.selected(); })) {
+    const bool isNewList = m_builtMoment != state.moment();
+    const auto kept = state.isHovered() ? m_keptInView : state.highlighted();
+    const bool hasMoved = std::exchange(m_keptInView, kept) != kept;
+    if (auto entries = entriesToShow();
+        isNewList || m_builtSize != size() || entries != m_builtEntries) {
+        m_builtEntries = std::move(entries);
         rebuild();
     }
+    if (isNewList || hasMoved) {
+        // The layout places the rows only when the event loop runs again.
+        QTimer::singleShot(0, this, &ChoiceListView::revealSelection);
+    }
+    showSelection();
+    emit refreshed();
+}
+
+void ChoiceListView::showSelection()
+{
+    const auto& state = m_stepper.state();
+    ChoiceSheet::Highlight highlight{.gap = m_previewGap};
     for (const auto& [row, line] : m_shown) {
         const auto* preview = state.previewOf(row->index());
-        const bool isSelected = row->index() == state.selected();
-        row->setState(isSelected, preview != nullptr && !preview->violations.empty());
-        if (isSelected) {
-            m_lines->removeWidget(m_details);
-            m_lines->insertWidget(m_lines->indexOf(line) + 1, m_details);
-            m_details->refresh();
+        const bool isHighlighted = row->index() == state.highlighted();
+        row->setState(isHighlighted, preview != nullptr && !preview->violations.empty());
+        // An audience sees the buttons only while the presenter points at their row.
+        const bool offersButtons = row->index() == state.selected() && !row->isChip()
+            && (!m_isPresented || state.isPointedAt());
+        if (offersButtons && !row->hasButtons()) {
+            row->setButtons(m_commands.makeButtons(*row));
+        }
+        row->showButtons(offersButtons);
+        if (isHighlighted && (!row->isChip() || showsPreview())) {
+            highlight.line = line;
+            highlight.indent = row->isChip() ? Space::small : ChoiceRow::textIndent();
         }
     }
-    m_details->setVisible(!m_shown.empty());
+    if (const auto* preview = state.previewOf(state.selected());
+        preview != nullptr && showsPreview()) {
+        const bool violates = !preview->violations.empty();
+        highlight.preview = q(violates ? preview->violations.front() : preview->outcome);
+        highlight.color = violates ? render::ColorRole::Bad : render::ColorRole::Muted;
+    }
+    m_sheet->setHighlight(std::move(highlight));
+}
+
+/// Scrolls to the selected row. After a click, previews the row that is now under the mouse, since
+/// the next click would take that row.
+void ChoiceListView::revealSelection()
+{
+    const bool followsMouse = std::exchange(m_wasClicked, false) && underMouse();
+    for (const auto& [row, line] : m_shown) {
+        if (row->index() == m_keptInView) {
+            ensureWidgetVisible(line, 0, Space::section);
+        }
+    }
+    const auto* pointed = m_sheet->childAt(m_sheet->mapFromGlobal(QCursor::pos()));
+    if (const auto* row = qobject_cast<const ChoiceRow*>(pointed); row != nullptr && followsMouse) {
+        m_stepper.hover(row->index());
+    }
+}
+
+/// Returns the listed entries, without those that wait behind *Show more*.
+std::vector<std::size_t> ChoiceListView::entriesToShow() const
+{
+    const auto& state = m_stepper.state();
+    std::vector<std::size_t> counts(state.list().groups.size());
+    std::vector<std::size_t> shown;
+    for (const auto index : state.listedEntries()) {
+        if (++counts[state.list().entries[index].group] <= m_maxRowsOfGroup
+            || index == m_keptInView) {
+            shown.push_back(index);
+        }
+    }
+    return shown;
 }
 
 void ChoiceListView::rebuild()
 {
-    m_lines->removeWidget(m_details);
     while (const auto item = std::unique_ptr<QLayoutItem>(m_lines->takeAt(0))) {
         if (auto* line = item->widget()) {
             line->hide();
@@ -152,156 +216,197 @@ void ChoiceListView::rebuild()
         }
     }
     m_shown.clear();
-    const auto& state = m_stepper.state();
-    const auto& list = state.list();
-    m_builtMoment = state.moment();
-    m_builtEntries = state.listedEntries(m_unfoldsBundle);
-    m_builtWidth = width();
-    for (std::span rest = m_builtEntries; !rest.empty();) {
-        const auto group = list.entries[rest.front()].group;
+    const auto& list = m_stepper.state().list();
+    m_builtMoment = m_stepper.state().moment();
+    m_builtSize = size();
+    std::span<const std::size_t> rest = m_builtEntries;
+    for (std::size_t group = 0; group < list.groups.size(); ++group) {
         const auto end = std::ranges::find_if(
             rest, [&](std::size_t index) { return list.entries[index].group != group; });
-        std::vector entries(rest.begin(), end);
-        rest = rest.subspan(entries.size());
-        const auto total = entries.size();
-        std::erase_if(entries, [&, first = entries.front()](std::size_t index) {
-            return index - first >= m_maxRowsOfGroup && index != state.selected();
-        });
-        addHeading(group);
-        list.groups[group].isRow() ? addChips(entries) : addRows(entries);
-        if (total > entries.size()) {
-            auto* more =
-                makeStepLink(tr("Show %n more", nullptr, static_cast<int>(total - entries.size())),
-                             {}, widget());
-            connect(more, &QToolButton::clicked, this, [this] {
-                m_maxRowsOfGroup += rowsAtOnce;
-                m_builtMoment.reset();
-                refresh();
-            });
-            m_lines->addWidget(more);
-        }
+        addGroup(group, {rest.begin(), end});
+        rest = {end, rest.end()};
     }
-    if (m_shown.empty() && m_stepper.hasCurrentList()) {
+    if (list.entries.empty() && m_stepper.hasCurrentList()) {
         auto* nothing = new QLabel(tr("No message is in flight and no timer is set."));
         nothing->setProperty("kind", "muted");
         nothing->setWordWrap(true);
         m_lines->addWidget(nothing);
     }
-    m_lines->addStretch(1);
-    for (int i = 0; i + 1 < m_lines->count(); ++i) {
+    int heightWithPreviews = 0;
+    for (int i = 0; i < m_lines->count(); ++i) {
         // Show the new lines now. Otherwise the list would be empty for one frame.
-        m_lines->itemAt(i)->widget()->show();
+        auto* line = m_lines->itemAt(i)->widget();
+        line->show();
+        heightWithPreviews += line->sizeHint().height() + m_sheet->previewHeight();
+    }
+    const bool hasRoom = heightWithPreviews <= contentsRect().height();
+    m_previewGap = m_isPresented && hasRoom ? m_sheet->previewHeight() : 0;
+    m_lines->setSpacing(m_previewGap);
+    m_lines->setContentsMargins(0, 0, 0, m_previewGap);
+    m_lines->addStretch(1);
+}
+
+void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> entries)
+{
+    const auto& state = m_stepper.state();
+    const auto& shown = state.list().groups[group];
+    if (shown.hasChips() || (m_isPresented && shown.kind == GroupKind::Requests)) {
+        addChips(shown, entries, makeLinks(group, entries.size()));
+    } else {
+        if (!m_isPresented && !shown.title.empty()) {
+            addHeading(shown, makeLinks(group, entries.size()));
+        }
+        for (const auto index : entries) {
+            auto* row = makeRow(index, false, m_sheet);
+            m_lines->addWidget(row);
+            m_shown.push_back({row, row});
+        }
+    }
+    const auto listed = std::ranges::count(state.listedEntries(), group, [&](std::size_t index) {
+        return state.list().entries[index].group;
+    });
+    if (const auto rest = listed - std::ssize(entries); rest > 0) {
+        auto* more =
+            makeChoiceLink(tr("Show %n more", nullptr, static_cast<int>(rest)), {}, m_sheet);
+        connect(more, &QToolButton::clicked, this, [this] {
+            m_maxRowsOfGroup += rowsAtOnce;
+            refresh();
+        });
+        m_lines->addWidget(more);
     }
 }
 
-void ChoiceListView::addHeading(std::size_t group)
+std::vector<QToolButton*> ChoiceListView::makeLinks(std::size_t group, std::size_t shownCount)
 {
-    const auto& shown = m_stepper.state().list().groups[group];
-    const bool isBundle = shown.kind == GroupKind::Heartbeats && shown.deliverLines.size() > 1;
-    if (shown.title.empty() && !isBundle) {
-        return;
-    }
-    auto* heading = new QWidget(widget());
-    auto* row = new QHBoxLayout(heading);
-    row->setContentsMargins(Space::small, m_lines->count() > 0 ? Space::small : 0, Space::tight, 2);
-    row->setSpacing(Space::small);
-    auto* title = new GroupTitle(isBundle ? tr("Routine messages") : q(shown.title));
-    title->setStyleSheet(
-        QStringLiteral("color: %1; font-weight: 600;").arg(m_theme.colorOf(shown.color).name()));
-    row->addWidget(title, 1);
-    const auto addLink = [&](const QString& text, const QString& hint, auto command) {
-        auto* link = makeStepLink(text, hint, heading);
-        connect(link, &QToolButton::clicked, this, command);
-        row->addWidget(link);
+    const auto& state = m_stepper.state();
+    const auto& shown = state.list().groups[group];
+    std::vector<QToolButton*> links;
+    const auto add = [&](const QString& text, const QString& hint, auto command) {
+        connect(links.emplace_back(makeChoiceLink(text, hint, m_sheet)), &QToolButton::clicked,
+                this, command);
     };
-    if (isBundle) {
-        addLink(m_unfoldsBundle ? tr("Hide") : tr("Show"), {}, [this] {
-            m_unfoldsBundle = !m_unfoldsBundle;
-            m_builtMoment.reset();
-            refresh();
-        });
-    } else if (shown.kind == GroupKind::Requests && !m_stepper.state().list().allowed) {
-        addLink(tr("Other requests"), tr("All requests and receivers (R)"),
-                [this] { showAllRequests(); });
+    if (const auto unfolds = session::SteppingOptions::unfolding(shown.kind)) {
+        const bool isUnfolded = state.options().*unfolds;
+        const auto all =
+            std::ranges::count(state.list().entries, group, &session::ChoiceEntry::group);
+        if (isUnfolded || std::cmp_less(shownCount, all)) {
+            add(isUnfolded ? tr("Hide") : tr("Show"), {}, [this, unfolds] {
+                auto options = m_stepper.options();
+                options.*unfolds = !(options.*unfolds);
+                m_stepper.setOptions(options);
+                refreshAnew();
+            });
+        }
+    } else if (shown.kind == GroupKind::Requests && !state.list().allowed) {
+        add(m_isPresented ? tr("Other") : tr("Other requests"),
+            tr("All requests and receivers (R)"), [this] { showAllRequests(); });
     } else if (shown.dropLines.size() > 1) {
         if (!shown.deliverLines.empty()) {
-            addLink(tr("Deliver all"), tr("Delivers the messages of this group (Shift+Enter)"),
-                    [this, lines = shown.deliverLines] { m_stepper.act(lines); });
+            add(tr("Deliver all"), tr("Delivers the messages of this group (Shift+Enter)"),
+                [this, lines = shown.deliverLines] { m_stepper.act(lines); });
         }
-        addLink(tr("Drop all"), tr("Loses the messages of this group (Shift+D)"),
-                [this, lines = shown.dropLines] { m_stepper.act(lines); });
+        add(tr("Drop all"), tr("Loses the messages of this group (Shift+D)"),
+            [this, lines = shown.dropLines] { m_stepper.act(lines); });
     }
+    return links;
+}
+
+/// Leaves out the scroll bar even while it is hidden, so that it changes no line by appearing.
+int ChoiceListView::usableWidth() const
+{
+    return width() - Space::small - Space::tight - verticalScrollBar()->sizeHint().width();
+}
+
+void ChoiceListView::addHeading(const session::ChoiceGroup& group,
+                                const std::vector<QToolButton*>& links)
+{
+    auto* heading = new QWidget(m_sheet);
+    auto* row = new QHBoxLayout(heading);
+    const int top = m_lines->count() > 0 && !m_isPresented ? Space::small : 0;
+    row->setContentsMargins(Space::small, top, Space::tight, 2);
+    row->setSpacing(Space::small);
+    auto* title = new GroupTitle(m_theme, group, m_isPresented);
     // In a narrow list, the title gets a line of its own.
-    auto bold = font();
-    bold.setWeight(QFont::DemiBold);
-    if (row->count() > 1
-        && QFontMetrics(bold).horizontalAdvance(title->accessibleName())
-                + row->minimumSize().width()
-            > width() - verticalScrollBar()->sizeHint().width()) {
-        row->removeWidget(title);
-        row->addStretch(1);
-        title->setContentsMargins(Space::small, row->contentsMargins().top(), 0, 0);
+    if (links.size() > 1 && title->wholeWidth() + widthOfLinks(links) > usableWidth()) {
+        title->setContentsMargins(Space::small, top, 0, 0);
         row->setContentsMargins(Space::small, 0, 0, 2);
+        row->setAlignment(Qt::AlignLeft);
         m_lines->addWidget(title);
+    } else {
+        row->addWidget(title, 1);
+    }
+    for (auto* link : links) {
+        row->addWidget(link);
     }
     m_lines->addWidget(heading);
 }
 
-void ChoiceListView::addRows(std::span<const std::size_t> entries)
+/// Adds the entries as chips of equal width, which wrap if they do not fit into one line. The title
+/// stands before the chips if they all fit beside it, and else above them.
+void ChoiceListView::addChips(const session::ChoiceGroup& group,
+                              std::span<const std::size_t> entries,
+                              const std::vector<QToolButton*>& links)
 {
-    for (const auto index : entries) {
-        auto* row = makeRow(index, false, widget());
-        m_lines->addWidget(row);
-        m_shown.push_back({row, row});
-    }
-}
-
-/// Adds the entries as chips of equal width, which wrap if they do not fit into one row.
-void ChoiceListView::addChips(std::span<const std::size_t> entries)
-{
-    auto* line = new QWidget(widget());
-    auto* grid = new QGridLayout(line);
-    grid->setContentsMargins(Space::small, 0, Space::tight, Space::tight);
-    grid->setSpacing(Space::tight);
+    auto* line = new QWidget(m_sheet);
+    auto* parts = new QHBoxLayout(line);
+    parts->setContentsMargins(Space::small, 2, Space::tight, 2);
+    parts->setSpacing(Space::small);
     std::vector<ChoiceRow*> chips;
     int widest = 1;
     for (const auto index : entries) {
         chips.push_back(makeRow(index, true, line));
         widest = std::max(widest, chips.back()->sizeHint().width() + Space::tight);
     }
-    const int room = width() - Space::small - verticalScrollBar()->sizeHint().width();
-    const int columns = std::clamp(room / widest, 1, static_cast<int>(chips.size()));
+    const int count = static_cast<int>(chips.size());
+    auto title = std::make_unique<GroupTitle>(m_theme, group, m_isPresented);
+    const bool isInline = count == 0
+        || title->wholeWidth() + Space::small + count * widest + widthOfLinks(links)
+            <= usableWidth();
+    if (isInline) {
+        title->setFixedWidth(title->wholeWidth());
+        title->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+        parts->addWidget(title.release());
+        if (!m_isPresented && m_lines->count() > 0) {
+            parts->setContentsMargins(Space::small, Space::small, Space::tight, 0);
+        }
+    } else {
+        addHeading(group, links);
+    }
+    auto* grid = new QGridLayout;
+    grid->setSpacing(Space::tight);
+    parts->addLayout(grid, isInline ? 0 : 1);
+    const int columns = std::clamp(usableWidth() / widest, 1, std::max(count, 1));
     for (int i = 0; auto* chip : chips) {
         grid->addWidget(chip, i / columns, i % columns);
+        if (isInline) {
+            chip->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+            chip->setFixedWidth(widest - Space::tight);
+        }
         grid->setColumnStretch(i++ % columns, 1);
         m_shown.push_back({chip, line});
+    }
+    if (isInline) {
+        parts->addStretch(1);
+        for (auto* link : links) {
+            parts->addWidget(link);
+        }
     }
     m_lines->addWidget(line);
 }
 
 ChoiceRow* ChoiceListView::makeRow(std::size_t index, bool isChip, QWidget* parent)
 {
-    const auto& entry = m_stepper.entries()[index];
-    auto* row = new ChoiceRow(m_theme, index, entry, isChip, parent);
-    connect(row, &ChoiceRow::clicked, this, [this, index] {
+    auto* row =
+        new ChoiceRow(m_theme, index, m_stepper.entries()[index], {isChip, m_isPresented}, parent);
+    connect(row, &ChoiceRow::hovered, this, [this, index] { m_stepper.hover(index); });
+    connect(row, &ChoiceRow::clicked, this, [this, index](ManualStepper::Click click) {
         parentWidget()->setFocus(Qt::MouseFocusReason);
-        m_stepper.select(index);
+        m_wasClicked = m_wasClicked || click == ManualStepper::Click::Single;
+        m_stepper.click(index, click);
     });
-    // A double click takes the selected choice, not this row's. The first click may have moved
-    // another row under the mouse.
-    connect(row, &ChoiceRow::doubleClicked, &m_stepper, &ManualStepper::chooseSelected);
-    if (entry.isSingleMessage()) {
-        row->setContextMenuPolicy(Qt::CustomContextMenu);
-        connect(row, &QWidget::customContextMenuRequested, this,
-                [this, row, message = entry.choice.message](QPoint at) {
-                    if (m_stepper.hasCurrentList()) {
-                        auto* menu = new QMenu(this);
-                        menu->setAttribute(Qt::WA_DeleteOnClose);
-                        common::run::ActMenus::addMessageCommands(*menu, m_run, message);
-                        menu->popup(row->mapToGlobal(at));
-                    }
-                });
-    }
+    row->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(row, &QWidget::customContextMenuRequested, this,
+            [this, row, index](QPoint at) { m_commands.showMenu(index, row->mapToGlobal(at)); });
     return row;
 }
 

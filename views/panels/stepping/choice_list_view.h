@@ -1,25 +1,22 @@
 #pragma once
 
-#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/theme.h"
+#include "views/panels/stepping/choice_commands.h"
 
 #include <QScrollArea>
 
 #include <span>
 #include <vector>
 
-class QToolButton;
 class QVBoxLayout;
 
 namespace lightcone::panels::stepping {
 
-class ChoiceDetails;
 class ChoiceRow;
+class ChoiceSheet;
 
-/// Creates a button that looks like a link.
-QToolButton* makeStepLink(const QString& text, const QString& hint, QWidget* parent);
-
-/// The groups of choices, with the details of the selected choice below its row.
+/// The groups of choices. Hovering previews a choice, and a click takes it. Only a new list or a
+/// click on a link changes the layout, so that no row moves under the mouse.
 class ChoiceListView final : public QScrollArea
 {
     Q_OBJECT
@@ -27,14 +24,25 @@ class ChoiceListView final : public QScrollArea
 public:
     ChoiceListView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
-    [[nodiscard]] bool unfoldsBundle() const { return m_unfoldsBundle; }
+    /// A presentation has large sentences, and no headings above them.
+    void setPresented(bool presented);
+
+    /// Whether the list itself shows the preview. A presentation does that if each line has room
+    /// for a preview below it.
+    [[nodiscard]] bool showsPreview() const { return m_previewGap > 0; }
+
     void showAllRequests();
+
+signals:
+    /// The rows, the selection or a preview has changed.
+    void refreshed();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void leaveEvent(QEvent* event) override;
 
 private:
-    /// A row or a chip, and the widget of the list after which its details belong.
+    /// A row or a chip, and the widget of the list that contains it.
     struct ShownEntry
     {
         ChoiceRow* row;
@@ -42,24 +50,34 @@ private:
     };
 
     void refresh();
+    void refreshAnew();
+    void showSelection();
+    void revealSelection();
+    [[nodiscard]] std::vector<std::size_t> entriesToShow() const;
     void rebuild();
-    void addHeading(std::size_t group);
-    void addRows(std::span<const std::size_t> entries);
-    void addChips(std::span<const std::size_t> entries);
+    void addGroup(std::size_t group, std::span<const std::size_t> entries);
+    [[nodiscard]] std::vector<QToolButton*> makeLinks(std::size_t group, std::size_t shownCount);
+    void addHeading(const session::ChoiceGroup& group, const std::vector<QToolButton*>& links);
+    void addChips(const session::ChoiceGroup& group, std::span<const std::size_t> entries,
+                  const std::vector<QToolButton*>& links);
     [[nodiscard]] ChoiceRow* makeRow(std::size_t index, bool isChip, QWidget* parent);
+    [[nodiscard]] int usableWidth() const;
 
     const common::theme::Theme& m_theme;
-    common::run::RunView& m_run;
     common::run::ManualStepper& m_stepper;
+    ChoiceCommands m_commands;
+    ChoiceSheet* m_sheet;
     QVBoxLayout* m_lines;
-    ChoiceDetails* m_details;
     std::vector<ShownEntry> m_shown;
     /// What the widgets were built for.
     std::shared_ptr<const session::SteppingMoment> m_builtMoment;
     std::vector<std::size_t> m_builtEntries;
-    int m_builtWidth = 0;
+    QSize m_builtSize;
     std::size_t m_maxRowsOfGroup;
-    bool m_unfoldsBundle = false;
+    std::size_t m_keptInView = 0; ///< the selected entry, apart from hovering
+    int m_previewGap = 0;
+    bool m_isPresented = false;
+    bool m_wasClicked = false; ///< true from a click with the mouse until the next list is shown
 };
 
 } // namespace lightcone::panels::stepping

@@ -2,8 +2,12 @@
 
 #include "views/common/theme/text.h"
 
+#include <QHBoxLayout>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QToolButton>
+
+#include <utility>
 
 namespace lightcone::panels::stepping {
 
@@ -12,61 +16,108 @@ using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
+namespace {
+
+constexpr int chipPadding = Space::tight + 2;
+
+} // namespace
+
 ChoiceRow::ChoiceRow(const common::theme::Theme& theme, std::size_t index,
-                     session::ChoiceEntry entry, bool isChip, QWidget* parent)
+                     session::ChoiceEntry entry, Style style, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_index(index)
     , m_entry(std::move(entry))
-    , m_isChip(isChip)
+    , m_style(style)
 {
     const auto remark = m_entry.remark.empty() ? "" : " · " + m_entry.remark;
     setAccessibleName(
         q(m_entry.label + (m_entry.route.empty() ? "" : ", ") + m_entry.route + remark));
-    setToolTip(plainTooltip(accessibleName()));
     setCursor(Qt::PointingHandCursor);
+    setMouseTracking(true);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+}
+
+int ChoiceRow::textIndent()
+{
+    return Space::small + Space::wide + 2;
 }
 
 void ChoiceRow::setState(bool isSelected, bool violates)
 {
-    m_isSelected = isSelected;
-    m_violates = violates;
-    setAccessibleDescription(violates ? tr("This step would violate an invariant") : QString());
-    update();
+    if (m_isSelected != isSelected || m_violates != violates) {
+        m_isSelected = isSelected;
+        m_violates = violates;
+        setAccessibleDescription(violates ? tr("This step would violate an invariant") : QString());
+        update();
+    }
+}
+
+void ChoiceRow::setButtons(const std::vector<QToolButton*>& buttons)
+{
+    m_buttons = new QWidget(this);
+    m_buttons->hide();
+    auto* row = new QHBoxLayout(m_buttons);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(2);
+    for (auto* button : buttons) {
+        button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+        row->addWidget(button);
+    }
+    placeButtons();
+}
+
+void ChoiceRow::showButtons(bool shown)
+{
+    if (m_buttons != nullptr && m_buttons->isHidden() == shown) {
+        m_buttons->setVisible(shown);
+        update();
+    }
+}
+
+void ChoiceRow::placeButtons()
+{
+    if (m_buttons != nullptr) {
+        const int needed = m_buttons->sizeHint().width();
+        m_buttons->setGeometry(width() - needed - 2, 2, needed, height() - 4);
+    }
+}
+
+QFont ChoiceRow::fontOf(Typeface face) const
+{
+    return m_theme.font(face, m_style.isPresented ? FontSize::large : FontSize::body);
 }
 
 std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
 {
-    const auto plain = m_theme.font(Typeface::Ui, FontSize::body);
+    const auto plain = fontOf(Typeface::Ui);
+    const bool isSentence = m_style.isPresented && !isChip();
     std::vector<TextPart> parts;
-    if (m_entry.number > 0 || !m_isChip) {
-        parts.push_back({m_entry.number > 0 ? QString::number(m_entry.number) : QStringLiteral("·"),
-                         m_theme.font(Typeface::Data, FontSize::small), ColorRole::Faint});
+    if (m_entry.number > 0 && isChip()) {
+        parts.push_back({QString::number(m_entry.number), plain, ColorRole::Faint});
     }
-    parts.push_back(
-        {q(m_entry.head),
-         m_isSelected && !m_isChip ? m_theme.font(Typeface::UiBold, FontSize::body) : plain,
-         m_violates                   ? ColorRole::Bad
-             : m_entry.remark.empty() ? ColorRole::Text
-                                      : ColorRole::Muted});
-    if (m_violates && !m_isChip) {
+    parts.push_back({q(isSentence && !m_entry.isBundle ? m_entry.sentence : m_entry.head),
+                     m_isSelected && !isChip() ? fontOf(Typeface::UiBold) : plain,
+                     m_violates                   ? ColorRole::Bad
+                         : m_entry.remark.empty() ? ColorRole::Text
+                                                  : ColorRole::Muted});
+    if (m_violates && !isChip()) {
         parts.push_back({tr("violation"), plain, ColorRole::Bad});
     }
-    if (!m_entry.detail.empty()) {
-        parts.push_back({q(m_entry.detail), plain, m_entry.color});
+    if (const auto& detail = isSentence ? m_entry.remark : m_entry.detail; !detail.empty()) {
+        parts.push_back({q(detail), plain, isSentence ? ColorRole::Muted : m_entry.color});
     }
     return parts;
 }
 
 QSize ChoiceRow::sizeHint() const
 {
-    int width = Space::small + 2;
+    int width = chipPadding + 2;
     for (const auto& part : textParts()) {
-        width += QFontMetrics(part.font).horizontalAdvance(part.text) + Space::tight + 2;
+        width += QFontMetrics(part.font).horizontalAdvance(part.text) + chipPadding;
     }
-    return {width,
-            QFontMetrics(m_theme.font(Typeface::Ui, FontSize::body)).height() + Space::small};
+    const int padding = m_style.isPresented ? Space::small - 1 : Space::medium - 1;
+    return {width, QFontMetrics(fontOf(Typeface::Ui)).height() + padding};
 }
 
 void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
@@ -74,13 +125,23 @@ void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
     constexpr double radius = 6;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(m_isChip
-                       ? QPen(m_theme.colorOf(m_isSelected ? ColorRole::Calm : ColorRole::Line))
-                       : QPen(Qt::NoPen));
-    painter.setBrush(m_isSelected ? QBrush(m_theme.colorOf(ColorRole::Calm, 0.12)) : QBrush());
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
-
-    auto room = rect().adjusted(m_isChip ? Space::tight + 2 : Space::small, 0, -Space::tight, 0);
+    if (isChip()) {
+        painter.setPen(m_theme.colorOf(m_isSelected ? ColorRole::Calm : ColorRole::Line));
+        painter.setBrush(m_isSelected ? QBrush(m_theme.colorOf(ColorRole::Calm, 0.12)) : QBrush());
+        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+    } else if (m_entry.number > 0) {
+        painter.setFont(fontOf(Typeface::Ui));
+        painter.setPen(m_theme.colorOf(ColorRole::Muted));
+        painter.drawText(rect().adjusted(Space::small, 0, 0, 0), Qt::AlignVCenter,
+                         QString::number(m_entry.number));
+    }
+    // A chip that is wider than its text centres the text.
+    const int left =
+        isChip() ? chipPadding + 1 + std::max(0, width() - sizeHint().width()) / 2 : textIndent();
+    auto room = rect().adjusted(left, 0, -Space::tight, 0);
+    if (m_buttons != nullptr && !m_buttons->isHidden()) {
+        room.setRight(m_buttons->x() - Space::tight);
+    }
     for (const auto& part : textParts()) {
         const QFontMetrics metrics(part.font);
         painter.setFont(part.font);
@@ -88,19 +149,33 @@ void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(room, Qt::AlignVCenter | Qt::TextSingleLine,
                          metrics.elidedText(part.text, Qt::ElideRight, room.width()));
         room.setLeft(room.left() + metrics.horizontalAdvance(part.text)
-                     + (m_isChip ? Space::tight + 1 : Space::small + 2));
+                     + (isChip() ? chipPadding : Space::small + 2));
     }
 }
 
-void ChoiceRow::mousePressEvent(QMouseEvent* /*event*/)
+void ChoiceRow::resizeEvent(QResizeEvent* /*event*/)
 {
-    emit clicked();
+    placeButtons();
 }
 
-void ChoiceRow::mouseDoubleClickEvent(QMouseEvent* event)
+void ChoiceRow::mouseMoveEvent(QMouseEvent* /*event*/)
 {
-    if (event->button() == Qt::LeftButton) {
-        emit doubleClicked();
+    emit hovered();
+}
+
+/// Also receives the second press of a double click.
+void ChoiceRow::mousePressEvent(QMouseEvent* event)
+{
+    m_press = event->button() == Qt::LeftButton
+        ? std::optional(common::run::ManualStepper::clickOf(*event))
+        : std::nullopt;
+}
+
+void ChoiceRow::mouseReleaseEvent(QMouseEvent* event)
+{
+    if (const auto press = std::exchange(m_press, {});
+        press && rect().contains(event->position().toPoint())) {
+        emit clicked(*press);
     }
 }
 

@@ -2,20 +2,27 @@
 
 #include "views/common/theme/keys.h"
 #include "views/common/theme/text.h"
+#include "views/panels/stepping/choice_button.h"
 #include "views/panels/stepping/choice_list_view.h"
+#include "views/panels/stepping/fixed_text.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
+#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QTextDocument>
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace lightcone::panels::stepping {
 
 using common::run::ManualStepper;
 using common::theme::FontSize;
+using common::theme::Space;
+using render::ColorRole;
+using render::Typeface;
 using session::StepCommand;
 
 namespace {
@@ -37,13 +44,17 @@ SteppingView::SteppingView(const common::theme::Theme& theme, common::run::RunVi
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
-    , m_count(new QLabel(this))
-    , m_deliverAll(makeStepLink(tr("Deliver everything"),
-                                tr("Delivers all messages that are in flight now (A)"), this))
-    , m_lastStep(new QLabel(this))
+    , m_heading(new QWidget(this))
+    , m_count(new QLabel(m_heading))
+    , m_deliverAll(makeChoiceLink(tr("Deliver everything"),
+                                  tr("Delivers all messages that are in flight now (A)"),
+                                  m_heading))
+    , m_lastStep(new FixedText(theme, m_heading))
     , m_list(new ChoiceListView(theme, run, this))
+    , m_preview(new FixedText(theme, this))
+    , m_keys(new QLabel(this))
+    , m_hideFuture(new QCheckBox(tr("Hide previews"), this))
 {
-    using common::theme::Space;
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Next steps"));
     m_count->setObjectName(QStringLiteral("choiceCount"));
@@ -53,45 +64,79 @@ SteppingView::SteppingView(const common::theme::Theme& theme, common::run::RunVi
     policy.setRetainSizeWhenHidden(true);
     m_deliverAll->setSizePolicy(policy);
     m_lastStep->setObjectName(QStringLiteral("lastStep"));
-    m_lastStep->setTextFormat(Qt::RichText);
-    m_lastStep->setWordWrap(true);
-    m_lastStep->setMinimumWidth(1);
-    m_lastStep->setAlignment(Qt::AlignTop);
+    m_preview->setObjectName(QStringLiteral("preview"));
+    m_preview->setTextInteractionFlags(Qt::NoTextInteraction);
+    m_keys->setObjectName(QStringLiteral("steppingKeys"));
+    m_keys->setProperty("kind", "small");
+    m_keys->setTextFormat(Qt::PlainText);
+    m_keys->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_hideFuture->setFocusPolicy(Qt::NoFocus);
+    m_hideFuture->setStyleSheet(QStringLiteral("QCheckBox { font-size: %1pt; }")
+                                    .arg(theme.font(Typeface::Ui, FontSize::small).pointSizeF()));
+    m_hideFuture->setToolTip(tr("Hides the previews and the steps after the cursor, so that you "
+                                "can ask a class first (P)"));
 
-    auto* first = new QHBoxLayout;
-    first->addWidget(m_count, 1);
-    first->addWidget(m_deliverAll);
-    auto* heading = new QVBoxLayout;
+    auto* heading = new QGridLayout(m_heading);
     heading->setContentsMargins(Space::small, 0, Space::tight, 0);
     heading->setSpacing(2);
-    heading->addLayout(first);
-    heading->addWidget(m_lastStep);
+    heading->addWidget(m_count, 0, 0);
+    heading->addWidget(m_deliverAll, 0, 1);
+    heading->addWidget(m_lastStep, 1, 0, 1, 2);
+    heading->setColumnStretch(0, 1);
+    auto* foot = new QHBoxLayout;
+    foot->setContentsMargins(Space::small, 0, Space::tight, 0);
+    foot->addWidget(m_keys, 1);
+    foot->addWidget(m_hideFuture);
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(Space::small, Space::small, Space::small, 0);
-    rows->setSpacing(Space::tight);
-    rows->addLayout(heading);
+    rows->setContentsMargins(Space::small, Space::tight, Space::small, Space::tight);
+    rows->setSpacing(2);
+    rows->addWidget(m_heading);
     rows->addWidget(m_list, 1);
+    rows->addWidget(m_preview);
+    rows->addLayout(foot);
 
     auto& stepper = run.stepper();
     connect(m_lastStep, &QLabel::linkActivated, this,
             [this, &stepper] { emit ruleRequested(q(stepper.state().moment()->lastStep.rule)); });
     connect(m_deliverAll, &QToolButton::clicked, this,
             [&stepper] { stepper.execute(StepCommand::DeliverAll); });
-    connect(&stepper, &ManualStepper::listChanged, this, &SteppingView::refresh);
-    connect(&stepper, &ManualStepper::modeChanged, this, &SteppingView::refresh);
-    connect(&theme, &common::theme::Theme::changed, this, &SteppingView::refresh);
+    connect(m_hideFuture, &QCheckBox::clicked, &stepper, &ManualStepper::setHidesFuture);
+    connect(m_list, &ChoiceListView::refreshed, this, &SteppingView::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &SteppingView::fitTextsToHeight);
     stepper.refreshTexts(); // This window may replace a window that used another language.
-    refresh();
+    fitTextsToHeight();
 }
 
-void SteppingView::showLastStep(bool shown)
+void SteppingView::setPresented(bool presented)
 {
-    m_lastStep->setVisible(shown);
+    if (std::exchange(m_isPresented, presented) != presented) {
+        m_heading->setVisible(!presented);
+        m_list->setPresented(presented);
+        fitTextsToHeight();
+    }
 }
 
 void SteppingView::resizeEvent(QResizeEvent* /*event*/)
 {
-    refreshLastStep();
+    fitTextsToHeight();
+}
+
+/// Gives the texts around the list heights that depend only on the panel's own size.
+void SteppingView::fitTextsToHeight()
+{
+    constexpr int tallPanel = 480;
+    const bool isTall = height() >= tallPanel;
+    const int line = m_preview->lineHeight(FontSize::body);
+    m_titleLines = isTall ? 3 : 2;
+    m_lastStep->setFixedHeight(m_titleLines * m_lastStep->lineHeight(FontSize::large) + line + 2);
+    const int padding = m_isPresented ? 1 : Space::tight + 2;
+    m_preview->setContentsMargins(Space::small, padding, Space::small, padding);
+    m_preview->setFixedHeight((m_isPresented ? 1 : isTall ? 6 : 3) * line + 2 * padding);
+    m_preview->setStyleSheet(
+        m_isPresented ? QString()
+                      : QStringLiteral("#preview { background: %1; border-radius: 6px; }")
+                            .arg(m_theme.colorOf(ColorRole::Calm, 0.08).name(QColor::HexArgb)));
+    refresh();
 }
 
 void SteppingView::refresh()
@@ -107,46 +152,89 @@ void SteppingView::refresh()
         !std::ranges::contains(list.groups, list.deliverLines, &session::ChoiceGroup::deliverLines)
         && !list.deliverLines.empty());
     if (const auto* selected = stepper.state().selectedEntry()) {
-        setAccessibleDescription(q(selected->label + ", " + selected->route));
+        setAccessibleDescription(q(selected->sentence));
     }
+    m_hideFuture->setChecked(stepper.hidesFuture());
     refreshLastStep();
+    refreshPreview();
+    refreshKeys();
 }
 
 void SteppingView::refreshLastStep()
 {
-    constexpr qsizetype maxTitleLength = 76;
     const auto& step = m_run.stepper().state().moment()->lastStep;
-    const auto title = step.title.empty() ? tr("Nothing has happened yet") : q(step.title);
-    auto html =
-        QStringLiteral("<div style=\"font-weight:600;font-size:%1pt\">%2</div>")
-            .arg(QString::number(m_theme.font(render::Typeface::Ui, FontSize::large).pointSizeF()),
-                 (title.size() > maxTitleLength ? title.left(maxTitleLength) + u'…' : title)
-                     .toHtmlEscaped());
-    if (!step.violation.empty()) {
-        html += QStringLiteral("<div style=\"font-weight:600;color:%1\">%2</div>")
-                    .arg(m_theme.colorOf(render::ColorRole::Bad).name(),
-                         q(step.violation).toHtmlEscaped());
-    } else if (!step.rule.empty()) {
-        const auto rule = m_lastStep->fontMetrics().elidedText(
-            tr("Rule: %1").arg(q(step.ruleText)), Qt::ElideRight, m_lastStep->width() - 4);
-        html += QStringLiteral(
-                    "<div><a href=\"rule\" style=\"text-decoration:none;color:%1\">%2</a></div>")
-                    .arg(m_theme.colorOf(render::ColorRole::Calm).name(), rule.toHtmlEscaped());
+    FixedText::Paragraph title{step.title.empty() ? tr("Nothing has happened yet") : q(step.title),
+                               ColorRole::Text, Typeface::UiBold, FontSize::large};
+    if (m_lastStep->lineCountOf(title) > m_titleLines) {
+        title.size = FontSize::body;
     }
-    m_lastStep->setText(html);
-    // A fixed height keeps the list's first row and its buttons in place. In a puzzle, the panel is
-    // narrow and tall, so the text gets at least one more line.
-    const int line = fontMetrics().lineSpacing();
-    const int usual =
-        2 * QFontMetrics(m_theme.font(render::Typeface::UiBold, FontSize::large)).lineSpacing()
-        + line + 2;
-    m_lastStep->setMinimumHeight(0); // heightForWidth() is never below the minimum
-    m_lastStep->setFixedHeight(
-        m_run.stepper().allowed() == nullptr
-            ? usual
-            : std::max(usual + line, m_lastStep->heightForWidth(m_lastStep->width())));
-    m_lastStep->setToolTip(Qt::convertFromPlainText((title + u'\n' + q(step.ruleText)).trimmed(),
-                                                    Qt::WhiteSpaceNormal));
+    title.maxLines = m_titleLines;
+    std::vector paragraphs{title};
+    if (!step.violation.empty()) {
+        paragraphs.push_back({q(step.violation), ColorRole::Bad, Typeface::UiBold});
+    } else if (!step.rule.empty()) {
+        paragraphs.push_back({.text = tr("Rule: %1").arg(q(step.ruleText)),
+                              .color = ColorRole::Calm,
+                              .maxLines = 1,
+                              .isLink = true});
+    }
+    m_lastStep->setParagraphs(std::move(paragraphs));
+}
+
+void SteppingView::refreshPreview()
+{
+    const auto& state = m_run.stepper().state();
+    std::vector<FixedText::Paragraph> paragraphs;
+    const auto* entry = state.selectedEntry();
+    // A low panel omits the name of the choice, which its row shows too.
+    if (entry != nullptr && !m_isPresented && (m_titleLines > 2 || state.options().hidesFuture)) {
+        paragraphs.push_back({.text = q(entry->sentence), .face = Typeface::UiBold, .maxLines = 1});
+    }
+    if (const auto* preview = state.previewOf(state.selected());
+        preview != nullptr && !m_list->showsPreview()) {
+        for (const auto& text : preview->violations) {
+            paragraphs.push_back({q(text), ColorRole::Bad, Typeface::UiBold});
+        }
+        paragraphs.push_back(
+            {q(preview->outcome), m_isPresented ? ColorRole::Calm : ColorRole::Text});
+        for (const auto& text : preview->details) {
+            paragraphs.push_back({q(text), ColorRole::Muted, Typeface::Ui, FontSize::small});
+        }
+    }
+    m_preview->setParagraphs(std::move(paragraphs));
+}
+
+/// Shows as many keys as fit, the most useful first. The tooltip has all keys.
+void SteppingView::refreshKeys()
+{
+    QStringList keys{tr("Enter or 1–9: take"), tr("↑ ↓: select")};
+    if (m_isPresented) {
+        keys = {tr("← →: step"), tr("1–9: take")};
+    }
+    if (m_run.stepper().allowed() == nullptr) {
+        keys << tr("D: drop") << tr("A: deliver all");
+    }
+    keys << tr("P: hide previews");
+    if (m_run.stepper().allowed() == nullptr) {
+        keys << tr("U: duplicate") << tr("L: delay") << tr("H: hold") << tr("R: requests")
+             << tr("S: disk syncs");
+    }
+    m_keys->setToolTip(plainTooltip(keys.join(u'\n')));
+    const auto gap = QStringLiteral("  ·  ");
+    const int room = width() - 4 * Space::small - m_hideFuture->sizeHint().width();
+    QStringList lines;
+    for (auto next = keys.cbegin(); lines.size() < (m_isPresented ? 1 : 2);) {
+        QString line = *next++;
+        while (next != keys.cend()
+               && m_keys->fontMetrics().horizontalAdvance(line + gap + *next) <= room) {
+            line += gap + *next++;
+        }
+        lines << line;
+        if (next == keys.cend()) {
+            break;
+        }
+    }
+    m_keys->setText(lines.join(u'\n'));
 }
 
 bool SteppingView::handleKey(const QKeyEvent& event)
@@ -169,9 +257,11 @@ bool SteppingView::handleKey(const QKeyEvent& event)
     } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         stepper.chooseSelected();
     } else if (key == Qt::Key_Up || key == Qt::Key_Down) {
-        stepper.select(state.neighbour(key == Qt::Key_Up ? -1 : 1, m_list->unfoldsBundle()));
+        stepper.select(state.neighbour(key == Qt::Key_Down));
     } else if (key == Qt::Key_R && !hasShift && !state.list().allowed) {
         m_list->showAllRequests();
+    } else if (key == Qt::Key_P && !hasShift) {
+        stepper.setHidesFuture(!stepper.hidesFuture());
     } else if (key == Qt::Key_S && !hasShift) {
         stepper.setShowsSyncs(!stepper.showsSyncs());
     } else {

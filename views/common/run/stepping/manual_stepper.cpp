@@ -2,10 +2,19 @@
 
 #include "views/common/run/error_text.h"
 
+#include <QMouseEvent>
+
 #include <algorithm>
 #include <utility>
 
 namespace lightcone::common::run {
+
+ManualStepper::Click ManualStepper::clickOf(const QMouseEvent& press)
+{
+    return press.deviceType() == QInputDevice::DeviceType::TouchScreen ? Click::Tap
+        : press.type() == QEvent::MouseButtonDblClick                  ? Click::Repeated
+                                                                       : Click::Single;
+}
 
 ManualStepper::ManualStepper(RunView& run)
     : m_run(run)
@@ -50,6 +59,26 @@ void ManualStepper::setShowsSyncs(bool shows)
     if (!m_allowed && std::exchange(m_showsSyncs, shows) != shows) {
         applyMode();
     }
+}
+
+void ManualStepper::setOptions(const session::SteppingOptions& options)
+{
+    const auto before = std::exchange(m_options, options);
+    if (before == options) {
+        return;
+    }
+    m_shown->state.setOptions(options);
+    if (before.hidesFuture != options.hidesFuture) {
+        emit hidesFutureChanged();
+    }
+    showSelection();
+}
+
+void ManualStepper::setHidesFuture(bool hides)
+{
+    auto options = m_options;
+    options.hidesFuture = hides;
+    setOptions(options);
 }
 
 void ManualStepper::applyMode()
@@ -160,7 +189,7 @@ bool ManualStepper::work(Job& job)
                                       return;
                                   }
                                   if (isNewList) {
-                                      *m_shown = {moment, session::StepperState(listed)};
+                                      *m_shown = {moment, session::StepperState(listed, m_options)};
                                   }
                                   m_shown->state.setPreview(index, summary);
                                   if (isNewList) {
@@ -175,9 +204,33 @@ bool ManualStepper::work(Job& job)
 
 void ManualStepper::select(std::optional<std::size_t> index)
 {
-    if (!index || !m_shown->state.select(*index)) {
+    if (index && m_shown->state.select(*index)) {
+        showSelection();
+    }
+}
+
+void ManualStepper::hover(std::optional<std::size_t> index)
+{
+    if (m_shown->state.hover(index)) {
+        showSelection();
+    }
+}
+
+void ManualStepper::click(std::size_t index, Click click)
+{
+    if (click == Click::Repeated || !hasCurrentList()) {
         return;
     }
+    if (click == Click::Single || m_shown->state.tap(index)) {
+        choose(index);
+    } else {
+        showSelection();
+    }
+}
+
+/// Announces the selected entry, and computes its preview first if that is missing.
+void ManualStepper::showSelection()
+{
     if (state().awaitsPreview() && m_shown->moment == momentAtCursor()) {
         auto job = makeJob();
         job.listed = state().moment();

@@ -12,6 +12,8 @@
 #include <string>
 #include <vector>
 
+class QMouseEvent;
+
 namespace lightcone::common::run {
 
 /// Manual stepping, as all views share it. This class keeps a session::StepperState for the
@@ -22,6 +24,15 @@ class ManualStepper final : public QObject
     Q_OBJECT
 
 public:
+    /// How the user has pressed a choice in a list or a picture.
+    enum class Click : std::uint8_t {
+        Single,
+        Repeated, ///< the second click of a double click
+        Tap, ///< with a finger, which cannot hover
+    };
+    /// Classifies a press or a double-click event.
+    static Click clickOf(const QMouseEvent& press);
+
     explicit ManualStepper(RunView& run);
 
     [[nodiscard]] bool isActive() const { return m_isActive; }
@@ -35,6 +46,13 @@ public:
     }
     /// Does nothing in a puzzle.
     void setShowsSyncs(bool shows);
+
+    [[nodiscard]] const session::SteppingOptions& options() const { return m_options; }
+    void setOptions(const session::SteppingOptions& options);
+
+    /// Whether previews and the steps after the cursor are hidden, also outside manual stepping.
+    [[nodiscard]] bool hidesFuture() const { return m_options.hidesFuture; }
+    void setHidesFuture(bool hides);
 
     /// Returns the choices of the puzzle that is being played; nullptr outside a puzzle.
     [[nodiscard]] const session::AllowedChoices* allowed() const { return m_allowed.get(); }
@@ -64,6 +82,12 @@ public:
     /// Does nothing for nullopt.
     void select(std::optional<std::size_t> index);
 
+    /// Previews the entry under the mouse. Pass nullopt when the mouse is on no choice.
+    void hover(std::optional<std::size_t> index);
+
+    /// Takes an entry at a single click, or at its second tap.
+    void click(std::size_t index, Click click);
+
     /// Selects an entry, and takes it.
     void choose(std::size_t index);
 
@@ -83,8 +107,9 @@ public:
 signals:
     /// isActive(), showsSyncs() or allowed() has changed.
     void modeChanged();
-    /// The list or its selected entry has changed.
+    /// The list, its options or its selected entry has changed.
     void listChanged();
+    void hidesFutureChanged();
     /// A further preview is ready.
     void previewAdded();
     /// The user has repeated the choice that the branch makes next, which needs no new branch.
@@ -120,12 +145,14 @@ private:
     [[nodiscard]] Job makeJob() const;
     void applyMode();
     void followRun();
+    void showSelection();
     void chooseIfWaiting();
     bool work(Job& job);
 
     RunView& m_run;
     bool m_isActive = false;
     bool m_showsSyncs = false;
+    session::SteppingOptions m_options;
     std::shared_ptr<const session::AllowedChoices> m_allowed;
     int m_waitingChoices = 0; ///< how often chooseSelected() has found no current list
     TraceScoped<ShownList> m_shown{m_run};

@@ -1,0 +1,54 @@
+#include "views/panels/stepping/choice_sheet.h"
+
+#include <QPainter>
+
+#include <utility>
+
+namespace lightcone::panels::stepping {
+
+using common::theme::Space;
+
+ChoiceSheet::ChoiceSheet(const common::theme::Theme& theme, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+{
+    setMinimumWidth(1);
+}
+
+QFont ChoiceSheet::previewFont() const
+{
+    return m_theme.font(render::Typeface::Ui, common::theme::FontSize::body);
+}
+
+int ChoiceSheet::previewHeight() const
+{
+    return QFontMetrics(previewFont()).height() + Space::tight;
+}
+
+void ChoiceSheet::setHighlight(Highlight highlight)
+{
+    m_highlight = std::move(highlight);
+    setAccessibleDescription(m_highlight.preview);
+    update();
+}
+
+void ChoiceSheet::paintEvent(QPaintEvent* /*event*/)
+{
+    constexpr double radius = 6;
+    const auto& [line, gap, indent, preview, color] = m_highlight;
+    if (!line) {
+        return;
+    }
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(m_theme.colorOf(render::ColorRole::Calm, 0.12));
+    painter.drawRoundedRect(line->geometry().adjusted(0, 0, 0, gap), radius, radius);
+    const QRect room(indent, line->geometry().bottom(), width() - indent - Space::tight, gap);
+    painter.setFont(previewFont());
+    painter.setPen(m_theme.colorOf(color));
+    painter.drawText(room, Qt::AlignTop | Qt::TextSingleLine,
+                     painter.fontMetrics().elidedText(preview, Qt::ElideRight, room.width()));
+}
+
+} // namespace lightcone::panels::stepping

@@ -137,6 +137,11 @@ function readTheme() {
 // Texts and controls
 
 let isTouched = false; // by the last pointer
+let usesKeys = false; // since the last movement of the pointer
+
+/** The second click of a double click would take the choice that is now under the mouse. */
+const repeatsChoice = (/** @type {MouseEvent} */ {detail}) =>
+    detail > 1 && !isTouched && document.body.dataset.mode === "stepping";
 
 /** @param {Block} block @returns {HTMLElement} */
 function create({kind, input}) {
@@ -164,16 +169,16 @@ function create({kind, input}) {
     } else if (kind === "file") {
         made.onclick = () => element("file").click();
     } else if (input) {
-        made.onclick = (/** @type {MouseEvent} */ {detail}) => {
-            if (!made.getAttribute("aria-disabled")) {
-                send(made.dataset.input ?? "");
+        made.onclick = (/** @type {MouseEvent} */ event) => {
+            const own = made.dataset.input ?? "";
+            if (!made.getAttribute("aria-disabled") && !(made.closest("#choices") && repeatsChoice(event))) {
+                send(isTouched ? own : own.replace(/^row /, "take "));
             }
             // After a click, Enter and Space belong to the list of choices again.
-            if (detail > 0 && (document.body.dataset.mode === "stepping" || input === "manual")) {
+            if (event.detail > 0 && (document.body.dataset.mode === "stepping" || input === "manual")) {
                 made.blur();
             }
         };
-        made.ondblclick = () => void (made.matches(".row, .chip") && !isTouched && send("take"));
     }
     return made;
 }
@@ -217,8 +222,12 @@ const blockOf = new WeakMap();
 function fillPart(part, blocks) {
     const old = new Map([...part.children].map((each) => [blockOf.get(each)?.key, each]));
     const counts = new Map();
+    let row = "";
     const wanted = blocks.map((block) => {
-        const name = block.kind === "main" ? "main" : `${block.kind.split(" ")[0]} ${block.input}`;
+        // Each row gets its own commands. Moving them would also move the rows in between.
+        row = block.input.startsWith("row ") ? block.input : row;
+        const owner = /^(command|list)/.test(block.kind) ? row : "";
+        const name = block.kind === "main" ? "main" : `${block.kind.split(" ")[0]} ${block.input} ${owner}`;
         const key = `${name} ${counts.set(name, (counts.get(name) ?? 0) + 1).get(name)}`;
         const shown = /** @type {HTMLElement} */ (old.get(key) ?? create(block));
         const json = JSON.stringify(block);
@@ -246,7 +255,7 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     const chosen = () => element("choices").querySelector(':is(.row, .chip)[aria-pressed="true"]');
     const [before, hadMenu, hadVerdict] = [beginning(), menu.textContent, verdict()];
     const count = () => element("choices").querySelector(".count")?.textContent;
-    const [chosenBefore, countBefore] = [chosen()?.textContent, count()];
+    const [chosenBefore, countBefore] = [chosen(), count()];
     Object.entries(parts).forEach(([name, blocks]) => fillPart(element(name), blocks));
     Object.assign(document.body.dataset, {mode, progress, step});
     if (menu.textContent) {
@@ -260,8 +269,7 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     }
     if (count() !== countBefore && countBefore) {
         element("choices").querySelector(".count")?.scrollIntoView({block: "nearest"});
-    } else if (chosenBefore && chosen()?.textContent !== chosenBefore) {
-        element("choices").querySelector(".command")?.scrollIntoView({block: "nearest"});
+    } else if (usesKeys && chosenBefore && chosen() !== chosenBefore) {
         chosen()?.scrollIntoView({block: "nearest"});
     }
     // On a phone, a task's text and buttons fill the column.
@@ -363,7 +371,10 @@ function listenToPointer() {
         const {left, top} = stage.getBoundingClientRect();
         return [clientX - left, clientY - top].map(Math.round);
     };
-    addEventListener("pointerdown", ({pointerType}) => (isTouched = pointerType === "touch"));
+    const hovers = (/** @type {PointerEvent} */ {pointerType}) =>
+        pointerType !== "touch" && document.body.dataset.mode === "stepping";
+    addEventListener("pointerdown", ({pointerType}) => ([isTouched, usesKeys] = [pointerType === "touch", false]));
+    addEventListener("pointermove", () => (usesKeys = false));
     stage.addEventListener("wheel", (event) => {
         if (event.target instanceof HTMLCanvasElement) {
             event.preventDefault();
@@ -382,12 +393,24 @@ function listenToPointer() {
         if (pressed && event.isPrimary && (drags || Math.hypot(x - pressed[0], y - pressed[1]) > 12)) {
             drags = true;
             send(`drag ${pressed.join(" ")} ${x} ${y}`);
+        } else if (!pressed && hovers(event)) {
+            send(event.target instanceof HTMLCanvasElement ? `point ${x} ${y}` : "hover");
         }
     };
+    const choices = element("choices");
+    choices.onpointermove = (event) => {
+        const row = event.target instanceof HTMLElement ? event.target.dataset.input : undefined;
+        if (hovers(event) && row?.startsWith("row ")) {
+            send(row.replace("row", "hover"));
+        }
+    };
+    stage.onpointerleave = choices.onpointerleave = (event) => void (hovers(event) && send("hover"));
+    // The open list of a row's other actions must not disappear when the mouse leaves the row.
+    choices.onpointerdown = ({target}) => void (target instanceof HTMLSelectElement && send("keep"));
     // A tap waits for its click, which would otherwise fall on the menu that it has opened.
     stage.onclick = (event) => {
-        if (!drags && event.target instanceof HTMLCanvasElement) {
-            send(`tap ${pointOf(event).join(" ")}`);
+        if (!drags && event.target instanceof HTMLCanvasElement && !repeatsChoice(event)) {
+            send(`${isTouched ? "tap" : "click"} ${pointOf(event).join(" ")}`);
         }
     };
     stage.onpointerup = stage.onpointercancel = (event) => {
@@ -425,6 +448,7 @@ function passKey(event) {
         requests.focus();
     } else if (isKnown && !isTaken && !event.altKey) {
         event.preventDefault();
+        usesKeys = true;
         send(`key ${key}`);
     }
 }

@@ -111,13 +111,20 @@ export class Browser {
 
     /** Clicks or taps, so it fails if something else is in the way. */
     async click(selector) {
-        const point = await this.ask((wanted) => {
+        await this.stroke([await this.centreOf(selector)]);
+    }
+
+    async hover(selector) {
+        await this.send("Input.dispatchMouseEvent", {...await this.centreOf(selector), type: "mouseMoved"});
+    }
+
+    centreOf(selector) {
+        return this.ask((wanted) => {
             const element = document.querySelector(wanted);
             element.scrollIntoView({block: "nearest"});
             const {x, y, width, height} = element.getBoundingClientRect();
             return {x: x + width / 2, y: y + height / 2};
         }, selector);
-        await this.stroke([point]);
     }
 
     /** Presses at the first point, moves through the others, and lets go. A phone uses a finger. */

@@ -142,29 +142,30 @@ export class Reader {
         }, line);
     }
 
+    /** Previews the choice of a row: a mouse hovers, and a finger taps once. */
+    async preview(row) {
+        const selector = `[data-input="${row}"]`;
+        await (this.browser.touches ? this.browser.click(selector) : this.browser.hover(selector));
+        await this.rest();
+    }
+
     /** Takes a choice that is written as in a solution, with the page's own controls. */
     async choose(line) {
         let row = await this.rowOf(line);
-        for (const unfolds of ['[data-input="bundle"][aria-pressed="false"]', '[data-input="moreRows"]']) {
+        for (const unfolds of ['[data-input="bundle"][aria-pressed="false"]',
+            '[data-input="timers"][aria-pressed="false"]', '[data-input="moreRows"]']) {
             if (!row && await this.browser.ask((wanted) => Boolean(document.querySelector(wanted)), unfolds)) {
                 await this.browser.click(unfolds);
                 await this.rest();
                 row = await this.rowOf(line);
             }
         }
-        const [, node] = line.match(/^(?:crash|restart) n(\d+)$/) ?? [];
-        if (row) {
-            await this.click(row);
-            await this.rest();
-            const isOther = await this.browser.ask((wanted) => wanted.startsWith("request")
-                && document.querySelector('#choices [aria-pressed="true"][data-value]').dataset.value !== wanted, line);
-            const receiver = isOther && line.match(/ to (\w+)$/)?.[1];
-            await (receiver ? this.pick("#choices .list", receiver) : this.browser.click("#choices .command.first"));
-        } else {
-            assert.ok(node, `${line} is not among\n${await this.browser.ask(() => document.querySelector("#choices").innerText)}`);
-            await this.click(`select ${node}`);
-            await this.click(`act ${line}`);
-        }
+        assert.ok(row, `${line} is not among\n${await this.browser.ask(() => document.querySelector("#choices").innerText)}`);
+        await this.preview(row);
+        const isOther = await this.browser.ask((wanted) => wanted.startsWith("request")
+            && document.querySelector('#choices [aria-pressed="true"][data-value]').dataset.value !== wanted, line);
+        const receiver = isOther && line.match(/ to (\w+)$/)?.[1];
+        await (receiver ? this.pick("#choices .list", receiver) : this.click(row));
         await this.rest();
     }
 

@@ -96,10 +96,30 @@ await runTests(browser, {
         await reader.sees("#choices .count", "in the past");
     },
 
+    async "hovering moves no row, and a double click takes one choice"() {
+        await beginStepping();
+        await reader.choose("fire n1 election");
+        const places = () => browser.ask(() => [...document.querySelectorAll("#choices :is(.row, .chip)")]
+            .map((each) => `${each.offsetLeft} ${each.offsetTop}`));
+        const count = async () => Number((await textOf("#choices .count")).match(/\d+/)[0]);
+        const [before, made] = [await places(), await count()];
+        const row = await reader.rowOf("deliver RequestVote from n1 to n3");
+        await reader.preview(row);
+        assert.deepEqual(await places(), before);
+        const point = await browser.centreOf(`[data-input="${row}"]`);
+        for (const clickCount of [1, 2]) {
+            for (const type of ["mousePressed", "mouseReleased"]) {
+                await browser.send("Input.dispatchMouseEvent", {...point, button: "left", clickCount, type});
+            }
+            await reader.rest();
+        }
+        assert.equal(await count(), made + 1);
+    },
+
     async "a held message waits, and a node shows the fields that its step changed"() {
         await beginStepping();
         await reader.choose("fire n1 election");
-        await reader.click(await reader.rowOf("deliver RequestVote from n1 to n3"));
+        await reader.preview(await reader.rowOf("deliver RequestVote from n1 to n3"));
         await reader.sees("#choices .preview", "n3");
         await browser.press("h");
         await reader.rest();

@@ -52,10 +52,10 @@ async function walk(call, opening, pick) {
         await send(input);
     }
     for (let step = 0; step < stepsPerWalk; ++step) {
-        await send(pick(offered(/^(row|chip)/)).input);
+        await send(pick(offered(/^(row|chip)/)).input.replace("row", "hover"));
         const commands = offered(/^(command|list)/).flatMap(({input, options}) =>
             options.length > 0 ? options.map(([line]) => `${input} ${line}`) : [input]);
-        await send(pick([...Array(10).fill("take"), pick(commands), pick(commands), "stepBack", "undo"]));
+        await send(pick([...Array(10).fill("take"), ...commands.length > 0 ? [pick(commands), pick(commands)] : [], "stepBack", "undo"]));
     }
     await send("save");
     return {inputs, pages};

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 namespace lightcone::web {
 
@@ -26,18 +27,19 @@ public:
     UiBlocks build() &&
     {
         addLastStep();
-        const auto listed = m_state.listedEntries(m_page.stepper.unfoldsBundle);
-        for (std::span rest = listed; !rest.empty();) {
-            const auto group = m_list.entries[rest.front()].group;
+        const auto listed = m_state.listedEntries();
+        std::span<const std::size_t> rest = listed;
+        for (std::size_t group = 0; group < m_list.groups.size(); ++group) {
             const auto end = std::ranges::find_if(
                 rest, [&](std::size_t index) { return m_list.entries[index].group != group; });
             addGroup(group, {rest.begin(), end});
             rest = {end, rest.end()};
         }
-        if (listed.empty()) {
+        if (m_list.entries.empty()) {
             m_blocks.push_back(
                 {"note", m_page.pageText("No message is in flight and no timer is set.")});
         }
+        addFoot();
         return std::move(m_blocks);
     }
 
@@ -72,18 +74,19 @@ private:
                           step.rule.empty() ? " " : m_page.pageText("Rule: {}", {step.ruleText})});
     }
 
-    void addHeading(std::size_t index)
+    void addHeading(std::size_t index, std::size_t listedCount)
     {
-        using Kind = session::ChoiceGroup::Kind;
         const auto& group = m_list.groups[index];
-        const bool isBundle = group.kind == Kind::Heartbeats && group.deliverLines.size() > 1;
         m_blocks.push_back({"gap", " "});
-        m_blocks.push_back({.kind = "group",
-                            .text = isBundle ? m_page.pageText("Routine messages") : group.title,
-                            .color = group.color});
-        if (isBundle) {
-            m_blocks.push_back(
-                {"link", m_page.pageText("Show each"), "bundle", m_page.stepper.unfoldsBundle});
+        m_blocks.push_back({.kind = "group", .text = group.title, .color = group.color});
+        if (const auto unfolds = session::SteppingOptions::unfolding(group.kind)) {
+            const bool isUnfolded = m_state.options().*unfolds;
+            const auto all =
+                std::ranges::count(m_list.entries, index, &session::ChoiceEntry::group);
+            if (isUnfolded || std::cmp_less(listedCount, all)) {
+                m_blocks.push_back({"link", m_page.pageText("Show each"),
+                                    group.hasTimers() ? "timers" : "bundle", isUnfolded});
+            }
         } else if (group.dropLines.size() > 1) {
             if (!group.deliverLines.empty()) {
                 m_blocks.push_back({"link", m_page.pageText("Deliver all"),
@@ -96,24 +99,23 @@ private:
 
     void addGroup(std::size_t group, std::span<const std::size_t> entries)
     {
-        addHeading(group);
-        const bool isRow = m_list.groups[group].isRow();
+        addHeading(group, entries.size());
+        m_blocks.push_back({"gap", " "});
+        const bool isChip = m_list.groups[group].hasChips();
         bool hidesEntries = false;
-        for (const auto index : entries) {
+        for (std::size_t place = 0; const auto index : entries) {
             const bool isSelected = index == m_state.selected();
-            if (!isSelected && index - entries.front() >= m_page.stepper.maxRowsOfGroup) {
+            if (place++ >= m_page.stepper.maxRowsOfGroup && (!isSelected || m_state.isHovered())) {
                 hidesEntries = true;
                 continue;
             }
-            addEntry(index, isRow);
-            if (isSelected && !isRow) {
-                addDetails();
+            addEntry(index, isChip);
+            if (isSelected && !isChip) {
+                addCommands();
             }
         }
-        if (isRow && std::ranges::contains(entries, m_state.selected())) {
-            addDetails();
-        }
         if (hidesEntries) {
+            m_blocks.push_back({"gap", " "});
             m_blocks.push_back({"link", m_page.pageText("Show more"), "moreRows"});
         }
     }
@@ -154,7 +156,7 @@ private:
             to += part.empty() ? "" : fmt::format("{}{}", gap, part);
         };
         append(text, "  ", entry.detail);
-        append(text, " · ", violates ? m_page.pageText("violation") : "");
+        append(text, " · ", violates && !isChip ? m_page.pageText("violation") : "");
         append(label, ", ", entry.route);
         append(label, ", ", entry.remark);
         constexpr std::array kinds{"row",  "row wrong",  "row faint",
@@ -165,7 +167,7 @@ private:
                                                                            : 2U)),
                             .text = std::move(text),
                             .input = fmt::format("row {}", index),
-                            .isOn = index == m_state.selected(),
+                            .isOn = index == m_state.highlighted(),
                             .label = std::move(label),
                             .value = scenarioWordsOf(entry),
                             .key = entry.number > 0 ? std::to_string(entry.number) : ""});
@@ -174,8 +176,7 @@ private:
     void addCommand(std::string text, StepCommand command)
     {
         if (!m_state.linesOf(command).empty()) {
-            m_blocks.push_back({command == StepCommand::Take ? "command first" : "command",
-                                std::move(text), inputOf(command)});
+            m_blocks.push_back({"command", std::move(text), inputOf(command)});
         }
     }
 
@@ -208,23 +209,41 @@ private:
         }
     }
 
-    void addDetails()
+    /// Adds the selected row's other actions, which stand at the end of the row's own line.
+    void addCommands()
     {
-        const auto& entry = *m_state.selectedEntry();
-        m_blocks.push_back({"gap", " "});
-        addCommand(verbOfChoice(entry.choice, m_page.stage.vocabulary()), StepCommand::Take);
         addCommand(m_page.pageText("Drop"), StepCommand::Drop);
         m_list.allowed ? addCommand(m_page.pageText("Duplicate"), StepCommand::Duplicate)
-                       : addOtherActs(entry);
+                       : addOtherActs(*m_state.selectedEntry());
+    }
+
+    /// Adds the switch, the keys and the preview. The preview is one block of a fixed height, so
+    /// that hovering moves no row.
+    void addFoot()
+    {
+        m_blocks.push_back({"gap", " "});
+        m_blocks.push_back(
+            {"link", m_page.pageText("Hide previews"), "future", m_state.options().hidesFuture});
+        m_blocks.push_back(
+            {"hint",
+             m_list.allowed ? m_page.pageText("Enter or 1–9: take · ↑ ↓: select · P: hide previews")
+                            : m_page.pageText("Enter or 1–9: take · ↑ ↓: select · D: drop · A: "
+                                              "deliver all · P: hide previews")});
+        const auto* entry = m_state.selectedEntry();
+        if (entry == nullptr) {
+            return;
+        }
+        UiBlock block{"preview", entry->sentence};
         if (const auto* preview = m_state.previewOf(m_state.selected())) {
-            m_blocks.push_back({"preview", preview->outcome});
-            for (const auto& text : preview->violations) {
-                m_blocks.push_back({"preview wrong", text});
-            }
-            for (const auto& text : preview->details) {
-                m_blocks.push_back({"preview note", text});
+            block.kind = preview->violations.empty() ? "preview" : "preview wrong";
+            for (const auto& texts :
+                 {preview->violations, std::vector{preview->outcome}, preview->details}) {
+                for (const auto& text : texts) {
+                    block.text += "\n" + text;
+                }
             }
         }
+        m_blocks.push_back(std::move(block));
     }
 
     const PageState& m_page;

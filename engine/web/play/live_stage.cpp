@@ -4,6 +4,7 @@
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/stage.h"
+#include "engine/session/stepping/choice_marks.h"
 #include "engine/web/play/picture_text.h"
 
 #include <algorithm>
@@ -61,21 +62,22 @@ void LiveStage::syncWithSession(const PageSession& session, const ViewOptions& c
 }
 
 /// Updates the range of the sequence diagram. In manual stepping, the diagram also shows the steps
-/// after the cursor, or the pending choices if the cursor is at the end.
+/// after the cursor, or the pending choices if there are no such steps or they are hidden.
 void LiveStage::updateDiagramView(const PageSession& session, const session::StepperState& stepper)
 {
     const auto cursor = session.cursor();
     const bool isStepping = session.isStepping() && !session.machine().isInTransition();
-    const auto last = isStepping ? session.end() : cursor;
+    const auto last = isStepping && !stepper.options().hidesFuture ? session.end() : cursor;
     auto& view = m_diagramView;
     view.last = last.event;
     view.now = last.instant;
     view.pending.reset();
     if (isStepping && cursor.event == last.event) {
-        view.pending = pendingMarksOf(stepper.list(), stepper.selected());
+        view.pending = pendingMarksOf(stepper);
     }
     if (std::exchange(m_diagramCursor, cursor.event) != cursor.event) {
-        view.anchor = cursor.event < last.event ? std::max(cursor.event, EventId(1)) : EventId{};
+        const bool isPast = isStepping && cursor.event < session.end().event;
+        view.anchor = isPast ? std::max(cursor.event, EventId(1)) : EventId{};
         view.x = 0.6 * pictureState(Picture::Timeline).rect.width;
     }
 }
@@ -315,9 +317,12 @@ std::string LiveStage::draw(const PageSession& session, const session::StepperSt
 {
     const bool isNew = std::exchange(m_isNew, false);
     auto moment = sceneStateOf(session, choices, passed);
+    moment.labelsMessages = session.isStepping() || m_vocabulary.staging
+        || session.machine().isOnLessonPath() || session.machine().isInTransition();
     auto state = session.state();
     if (const auto* selected = stepper.selectedEntry()) {
         moment.selectedMessage = selected->choice.message;
+        moment.choices = session::choiceMarksOf(stepper);
         auto spread = std::make_shared<trace::ClusterState>(*state);
         session::spreadAlongLinks(spread->flights, moment.now);
         state = std::move(spread);
@@ -399,6 +404,10 @@ render::HitTarget LiveStage::subjectAt(render::Point point) const
         if (each.rect.height <= 0
             || !Rect{0, 0, each.rect.width, each.rect.height}.contains(inside)) {
             continue;
+        }
+        if (const auto mark = each.drawing.hitTest(inside, 0);
+            mark.kind == render::HitTarget::Kind::Choice) {
+            return mark;
         }
         // A tap on a node's card selects the node, even if a message is passing over the card.
         for (const auto& [node, card] : m_cards.nodes) {

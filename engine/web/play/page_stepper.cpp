@@ -17,8 +17,10 @@ void PageStepper::update(const PageSession& session, const render::Vocabulary& v
         m_point = point;
         m_stepping = rules.stepping;
         m_staging = vocabulary.staging;
-        state = session::StepperState(std::make_shared<const session::SteppingMoment>(
-            isListed ? steppingMomentAt(point, rules, vocabulary) : session::SteppingMoment{}));
+        state = session::StepperState(
+            std::make_shared<const session::SteppingMoment>(
+                isListed ? steppingMomentAt(point, rules, vocabulary) : session::SteppingMoment{}),
+            state.options());
     }
     if (state.awaitsPreview()) {
         preview(state.selected(), vocabulary);

@@ -20,7 +20,6 @@ public:
     bool previewNextChoice(const render::Vocabulary&);
 
     session::StepperState state;
-    bool unfoldsBundle = false;
     std::size_t maxRowsOfGroup = rowsAtOnce;
 
     /// A run under load can have thousands of messages in flight.

@@ -259,25 +259,19 @@ void Player::Page::select(const HitTarget& target)
     choices.selected = isNode ? selected.node : NodeId{};
 }
 
-/// Handles a tap on the stage. The first tap on a choice in the diagram selects the choice, and a
-/// second tap executes it.
-void Player::Page::tap(render::Point point)
+/// Handles a tap or a click on the stage.
+void Player::Page::tap(render::Point point, bool isTouch)
 {
     m_tapped = point;
     const auto subject = stage.subjectAt(point);
     select(subject == selected ? HitTarget{} : subject);
-    const auto index = static_cast<std::size_t>(subject.count);
     if (subject.kind == HitTarget::Kind::Tab) {
-        choices.board = index;
+        choices.board = static_cast<std::size_t>(subject.count);
     } else if (subject.kind == HitTarget::Kind::Fold && subject.count > 0) {
         stage.unfold(subject);
-    } else if (subject.kind == HitTarget::Kind::Choice && index == stepper.state.selected()) {
-        handleSteppingInput("take", {});
-    } else if (subject.kind == HitTarget::Kind::Choice) {
-        stepper.state.select(index);
-    } else if (subject.kind == HitTarget::Kind::Flight) {
-        stepper.state.select(
-            stepper.state.entryOfMessage(subject.event).value_or(stepper.state.selected()));
+    } else if (const auto choice = choiceOf(subject); choice && isStepping()) {
+        updateStepper(); // Several inputs can arrive between two frames.
+        clickChoice(*choice, isTouch);
     }
     if (const auto step = stage.tapRule(point); step && step <= session->end().event) {
         session->seek(step);
@@ -303,8 +297,8 @@ bool Player::Page::handleStageInput(std::string_view verb, const Arguments& argu
         select(node && node != choices.selected
                    ? HitTarget{.kind = HitTarget::Kind::Node, .node = node}
                    : HitTarget{});
-    } else if (verb == "tap") {
-        tap(arguments.point(0));
+    } else if (verb == "tap" || verb == "click") {
+        tap(arguments.point(0), verb == "tap");
     } else if (verb == "scroll" && stage.isOnDiagram(arguments.point(0))) {
         stage.scrollDiagram(std::clamp(arguments.point(2).x, -largestStage, largestStage));
     } else if (verb == "zoom") {
@@ -357,6 +351,10 @@ void Player::Page::press(std::string_view key)
 
 void Player::Page::handleInput(std::string_view verb, const Arguments& arguments)
 {
+    if (verb == "hover" || verb == "point") {
+        m_hasInput = hover(verb, arguments) || m_hasInput;
+        return;
+    }
     m_hasInput = true;
     // Ignore the step from the page's URL when a task has just been restored. During a task, the
     // URL names the lesson's end or a puzzle's last text.
@@ -371,7 +369,7 @@ void Player::Page::handleInput(std::string_view verb, const Arguments& arguments
         notice.clear();
         m_kept += machine().attempt().task ? "?" : "";
     }
-    if (verb == "tap" || verb == "drag" || verb == "act") {
+    if (verb == "tap" || verb == "click" || verb == "drag" || verb == "act") {
         session->machine().stopRepeating();
         session->runPendingCommands();
     }

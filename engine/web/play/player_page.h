@@ -32,13 +32,17 @@ private:
     void act(const std::vector<std::string>& lines);
     void switchTraffic();
     void select(const render::HitTarget&);
-    void tap(render::Point);
+    void tap(render::Point, bool isTouch);
 
     // player_stepping.cpp
     bool handleSteppingInput(std::string_view verb, const Arguments&);
     bool handleReviewInput(std::string_view verb, const Arguments&);
     bool pressWhileStepping(std::string_view key);
     void updateStepper();
+    [[nodiscard]] std::optional<std::size_t> choiceOf(const render::HitTarget&) const;
+    bool hover(std::string_view verb, const Arguments&);
+    void clickChoice(std::size_t index, bool isTouch);
+    void toggle(bool session::SteppingOptions::* option);
     void execute(session::StepCommand);
     void beginReview();
     void showFinding(std::size_t index);

@@ -24,6 +24,41 @@ void Player::Page::execute(StepCommand command)
     }
 }
 
+/// Returns the entry that an item of a picture stands for.
+std::optional<std::size_t> Player::Page::choiceOf(const render::HitTarget& target) const
+{
+    using Kind = render::HitTarget::Kind;
+    return target.kind == Kind::Choice ? std::optional(static_cast<std::size_t>(target.count))
+        : target.kind == Kind::Flight  ? stepper.state.entryOfMessage(target.event)
+                                       : std::nullopt;
+}
+
+/// Previews the choice under the mouse, which is on a row ("hover") or on the stage ("point").
+/// Returns true if the page must be shown again.
+bool Player::Page::hover(std::string_view verb, const Arguments& arguments)
+{
+    return stepper.state.hover(verb == "point"
+                                   ? choiceOf(stage.subjectAt(arguments.point(0)))
+                                   : arguments.index(stepper.state.list().entries.size()));
+}
+
+/// Takes a choice at a click, or at its second tap.
+void Player::Page::clickChoice(std::size_t index, bool isTouch)
+{
+    if (index < stepper.state.list().entries.size() && (!isTouch || stepper.state.tap(index))) {
+        stepper.state.select(index);
+        select({});
+        execute(StepCommand::Take);
+    }
+}
+
+void Player::Page::toggle(bool session::SteppingOptions::* option)
+{
+    auto options = stepper.state.options();
+    options.*option = !(options.*option);
+    stepper.state.setOptions(options);
+}
+
 bool Player::Page::handleSteppingInput(std::string_view verb, const Arguments& arguments)
 {
     using session::Stepping;
@@ -39,17 +74,24 @@ bool Player::Page::handleSteppingInput(std::string_view verb, const Arguments& a
     const auto& groups = stepper.state.list().groups;
     const auto group = arguments.index(groups.size());
     const auto command = arguments.index(static_cast<std::size_t>(StepCommand::DeliverAll) + 1);
-    if (verb == "row") {
-        stepper.state.select(static_cast<std::size_t>(arguments.number(0).value_or(-1)));
+    const auto entry = arguments.index(stepper.state.list().entries.size());
+    if ((verb == "row" || verb == "take") && entry) {
         select({});
-    } else if (verb == "take") {
+        clickChoice(*entry, verb == "row");
+    } else if (verb == "take" && arguments.text.empty()) {
         execute(StepCommand::Take);
+    } else if (verb == "keep") {
+        stepper.state.select(stepper.state.selected());
     } else if (verb == "command" && command) {
         execute(static_cast<StepCommand>(*command));
     } else if ((verb == "deliverGroup" || verb == "dropGroup") && group) {
         act(verb == "dropGroup" ? groups[*group].dropLines : groups[*group].deliverLines);
     } else if (verb == "bundle") {
-        stepper.unfoldsBundle = !stepper.unfoldsBundle;
+        toggle(&session::SteppingOptions::showsRoutineMessages);
+    } else if (verb == "timers") {
+        toggle(&session::SteppingOptions::showsRoutineTimers);
+    } else if (verb == "future") {
+        toggle(&session::SteppingOptions::hidesFuture);
     } else if (verb == "moreRows") {
         stepper.maxRowsOfGroup += PageStepper::rowsAtOnce;
     } else if (verb == "syncs") {
@@ -84,10 +126,9 @@ bool Player::Page::pressWhileStepping(std::string_view key)
                || (key == "ArrowRight" && isAtEnd)) {
         execute(StepCommand::Take);
     } else if (key == "ArrowUp" || key == "ArrowDown") {
-        const auto index = state.neighbour(key == "ArrowUp" ? -1 : 1, stepper.unfoldsBundle);
-        state.select(index.value_or(state.selected()));
-    } else if (letter == 'S') {
-        handleSteppingInput("syncs", {});
+        state.select(state.neighbour(key == "ArrowDown").value_or(state.selected()));
+    } else if (letter == 'S' || letter == 'P') {
+        handleSteppingInput(letter == 'S' ? "syncs" : "future", {});
     } else if (key == "Home" || key == "End") {
         session->seek(key == "Home" ? session->firstStop() : session->end().event);
     } else {

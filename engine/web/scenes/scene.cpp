@@ -46,6 +46,8 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
     if (m_moment.selectedMessage) {
         options.hovered = {render::HitTarget::Kind::Flight, m_moment.selectedMessage};
     }
+    options.choices = m_moment.choices;
+    options.labelsMessages = m_moment.labelsMessages;
     options.highlight = m_moment.highlight;
     options.coveredFields = m_moment.covered;
     for (const auto& [node, changes] : m_index.lanes()) {

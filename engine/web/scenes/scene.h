@@ -21,6 +21,8 @@ struct SceneState
     NodeId selected{};
     std::optional<render::ReplayMoment> replay{};
     EventId selectedMessage{};
+    std::vector<render::ChoiceMark> choices{};
+    bool labelsMessages = true; ///< false in a free run, in which a legend names them
 
     static SceneState at(const Storyboard&, const Step&);
 };

@@ -61,8 +61,9 @@ TEST(PlayedLessons, SurviveARandomReader)
                 return fmt::format("{} {}", dice.below(400), dice.below(400));
             };
             inputs.insert(inputs.end(),
-                          {"step 99", "step 99", "tap " + point(), "tap " + point(), "undo", "back",
-                           "drop " + point() + " " + point(), fmt::format("motion {}", turn % 2),
+                          {"step 99", "step 99", "tap " + point(), "click " + point(),
+                           "point " + point(), "undo", "back", "drop " + point() + " " + point(),
+                           fmt::format("motion {}", turn % 2),
                            fmt::format("seek {}", dice.below(1000)), "key Space"});
             const auto input = inputs[dice.below(inputs.size())];
             done += "; " + input;

@@ -383,12 +383,18 @@ TEST(Player, ASmallStageHasRoomForNodesAndBoard)
     EXPECT_NE(reader.pictures[2].at("place").at(3), 0);
 }
 
-TEST(Player, AMessageShowsItsFieldsAndTheRuleThatSentIt)
+Reader inAnElection()
 {
     Reader reader(runOf("cluster raft nodes=3 preVote=false\nrun 1ms\n"));
     for (const auto* input : {"manual", "act fire n1 election"}) {
         reader.send(input);
     }
+    return reader;
+}
+
+TEST(Player, AMessageShowsItsFieldsAndTheRuleThatSentIt)
+{
+    auto reader = inAnElection();
     for (const auto& shape : reader.pictures.at(0).at("shapes").as_array()) {
         if (const std::string text(shape.at(1).as_string()); text.starts_with("RequestVote")) {
             reader.send("tap " + reader.placeOf(text));
@@ -397,6 +403,48 @@ TEST(Player, AMessageShowsItsFieldsAndTheRuleThatSentIt)
     }
     EXPECT_THAT(reader.texts("menu"), AllOf(HasSubstr("\nterm: "), HasSubstr("\nRule: ")))
         << reader.texts();
+}
+
+TEST(Player, AMouseHoversAndClicksAChoiceAndAFingerTapsTwice)
+{
+    auto reader = inAnElection();
+    const auto rowsOf = [&] {
+        auto inputs = reader.inputs();
+        std::erase_if(inputs, [](const std::string& each) { return !each.starts_with("row "); });
+        return inputs;
+    };
+    const auto hasVoted = [&] { return reader.session().contains("from n1 to n3"); };
+    const auto [rows, proposed] = std::pair(rowsOf(), reader.texts("choices"));
+    reader.send("hover 1");
+    const auto hovered = reader.texts("choices");
+    EXPECT_THAT(hovered, HasSubstr("n3 votes"));
+    EXPECT_EQ(rowsOf(), rows);
+    reader.send("hover");
+    EXPECT_EQ(reader.texts("choices"), proposed);
+
+    for (const auto& inputs : {std::vector{"take 1"}, std::vector{"row 1", "row 1"}}) {
+        for (const auto* input : inputs) {
+            EXPECT_FALSE(hasVoted());
+            reader.send(input);
+        }
+        EXPECT_TRUE(hasVoted());
+        reader.send("undo");
+    }
+}
+
+TEST(Player, ASwitchHidesPreviewsAndFutureSteps)
+{
+    auto reader = inAnElection();
+    for (const auto* input : {"take 1", "stepBack"}) {
+        reader.send(input);
+    }
+    const auto showsFuture = [&] {
+        return std::pair(reader.texts("choices").contains("n3 votes"),
+                         !reader.placeOf("votes n1", 2).empty());
+    };
+    ASSERT_EQ(showsFuture(), std::pair(true, true));
+    reader.send("key p");
+    EXPECT_EQ(showsFuture(), std::pair(false, false));
 }
 
 TEST(Player, ARingKeepsItsTokensOnAPhone)

@@ -39,6 +39,7 @@ struct OverviewOptions
     /// The events that match the filter, in order; nullptr without a filter.
     const std::vector<std::uint32_t>* matches = nullptr;
     Vocabulary vocabulary{};
+    bool fillsHeight = false; ///< true if even a few lanes share the whole height
 
     // From the episode log, like the outages.
     std::vector<LabelledSpan> faults{};

@@ -661,8 +661,8 @@ void drawOverviewLanes(OverviewFrame& frame, double top, double bottom)
 {
     const auto lanes = LaneChooser(frame).choose(bottom - top);
     const auto count = static_cast<double>(std::max<std::size_t>(lanes.size(), 1));
-    const double pitch =
-        std::clamp(std::floor((bottom - top) / count), minOverviewPitch, widestOverviewPitch);
+    const double share = std::max(std::floor((bottom - top) / count), minOverviewPitch);
+    const double pitch = frame.options.fillsHeight ? share : std::min(share, widestOverviewPitch);
     drawSides(frame, lanes, top, pitch);
     const auto readings = readMeters(frame, lanes);
     for (std::size_t i = 0; i < lanes.size(); ++i) {

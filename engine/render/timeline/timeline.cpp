@@ -37,12 +37,9 @@ void stageLanes(const trace::RunInfo& about, const TimelineOptions& options,
     });
 }
 
-std::size_t spacedLaneCount(const TimelineOptions& options)
+bool isLaneOfClients(NodeId lane)
 {
-    const auto clients = static_cast<std::size_t>(std::ranges::count_if(
-        options.lanes, [](NodeId lane) { return isClient(lane) || lane == clientsLane; }));
-    return options.lanes.size() - clients
-        + std::max(clients, options.steps ? options.reservedClientLanes : 0);
+    return isClient(lane) || lane == clientsLane;
 }
 
 } // namespace
@@ -83,13 +80,18 @@ std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& 
     }
     const auto leftOf = [members](std::size_t lanes) { return lanes - std::min(lanes, members); };
     const auto clients = isHistory ? maxClientsOfHistory
-        : options.steps            ? std::clamp<std::size_t>(leftOf(comfortable), 1, 4)
-                                   : std::clamp<std::size_t>(leftOf(options.readableLanes), 2, 12);
+        : options.steps
+        ? std::clamp<std::size_t>(leftOf(std::min(comfortable, options.readableLanes)), 1, 4)
+        : std::clamp<std::size_t>(leftOf(options.readableLanes), 1, 12);
     auto lanes = allLanes(index, options.clients, clients);
     std::erase_if(lanes, [&](NodeId node) {
         return options.laneOf(node) != node
             || (isHistory && node != clientsLane && !isClient(node));
     });
+    if (options.showsIdleClient && !about.clients.empty()
+        && std::ranges::none_of(lanes, isLaneOfClients)) {
+        lanes.push_back(clientId(1));
+    }
     stageLanes(about, options, lanes);
     return lanes;
 }
@@ -160,20 +162,13 @@ double gutterWidthFor(const TimelineIndex& index, const TimelineOptions& options
 
 std::size_t readableLanes(double height)
 {
-    constexpr double readableSpacing = 32;
-    return static_cast<std::size_t>(
-        std::max(7.0, (height - rulerHeight - footer) / readableSpacing));
+    constexpr double readableSpacing = 36;
+    return static_cast<std::size_t>(std::max(0.0, height - rulerHeight - footer) / readableSpacing);
 }
 
-LaneLayout layOutLanes(std::size_t count, double height)
+std::size_t fittingLanes(double height)
 {
-    LaneLayout places;
-    const auto lanes = static_cast<double>(std::max<std::size_t>(count, 1));
-    const double room = std::max(0.0, height - rulerHeight - footer);
-    places.spacing = std::clamp(room / lanes, minSpacing, widestSpacing);
-    places.top = rulerHeight + places.spacing / 2;
-    places.maxScroll = std::max(0.0, places.spacing * lanes - room);
-    return places;
+    return static_cast<std::size_t>(std::max(0.0, height - rulerHeight) / minFilledSpacing);
 }
 
 RoundRows roundRowsFor(const trace::RunInfo& about, const TimelineOptions& options, double height)
@@ -187,7 +182,14 @@ RoundRows roundRowsFor(const trace::RunInfo& about, const TimelineOptions& optio
     const bool hasRounds = (members > 2 || !options.groups.empty())
         && trace::capabilitiesOf(about).seesCauses && trace::capabilitiesOf(about).seesRequests
         && stagingOf(options.vocabulary).shows("rounds");
-    return hasRounds ? roundRowsWithin(spacedLaneCount(options), height) : RoundRows{};
+    if (!hasRounds) {
+        return {};
+    }
+    const auto rows = roundRowsWithin(options.lanes.size(), height);
+    // A low pane gives up its footer before its last row of rounds.
+    return rows.count == 0 && options.fillsHeight
+        ? roundRowsWithin(options.lanes.size(), height + DiagramGeometry::footerHeight)
+        : rows;
 }
 
 LaneLayout layOutLanes(const trace::RunInfo& about, const TimelineOptions& options, double height)
@@ -197,7 +199,12 @@ LaneLayout layOutLanes(const trace::RunInfo& about, const TimelineOptions& optio
         options.steps ? laneMargins - DiagramGeometry::footerHeight + rows.height() : rulerHeight;
     const double room =
         std::max(0.0, height - top - (options.steps ? DiagramGeometry::footerHeight : footer));
-    const auto lanes = static_cast<double>(std::max<std::size_t>(spacedLaneCount(options), 1));
+    const auto lanes = static_cast<double>(std::max<std::size_t>(options.lanes.size(), 1));
+    if (options.fillsHeight) {
+        const double spacing = std::max(room / lanes, minFilledSpacing);
+        // Lanes that are too many for the room first take the footer.
+        return {spacing, top + spacing / 2, std::max(0.0, top + spacing * lanes - height), rows};
+    }
     // If the timeline has the whole stage, its lanes are further apart and vertically centred.
     const bool isCentred = hasWholeStage(options);
     const double spacing = std::clamp(room / lanes, minSpacing, isCentred ? 112 : widestSpacing);

@@ -159,9 +159,11 @@ struct TimelineOptions // NOLINT(clang-analyzer-optin.performance.Padding): one 
     bool showsNotes = true; ///< false to leave out the notes of nodes and of users
     /// Only on the "Steps" axis; nullopt chooses the rows that fit into the height.
     std::optional<RoundRows> roundRows{};
-    /// Only on the "Steps" axis: the lanes are spaced as if this many clients had lanes, so that
-    /// the first request of a client moves nothing.
-    std::size_t reservedClientLanes = 0;
+    /// True if the lanes share the whole height. They then keep minFilledSpacing, and scroll if
+    /// they do not fit.
+    bool fillsHeight = false;
+    /// True to give the first client a lane before its first request, which then moves no lane.
+    bool showsIdleClient = false;
 
     /// Returns the node's group, or nullptr if it is in no group.
     [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;
@@ -193,13 +195,17 @@ struct LaneLayout
         return top + spacing * static_cast<double>(lane) - scroll;
     }
 };
-LaneLayout layOutLanes(std::size_t count, double height);
+
+constexpr double minFilledSpacing = 24;
 
 /// Lays out the lanes of the options, on their axis.
 LaneLayout layOutLanes(const trace::RunInfo&, const TimelineOptions&, double height);
 
-/// Returns how many lanes fit into the height with space for their arrows' labels; at least seven.
+/// Returns how many lanes fit into the height with space for their arrows' labels.
 std::size_t readableLanes(double height);
+
+/// Returns how many lanes fill the height without scrolling, on either axis.
+std::size_t fittingLanes(double height);
 
 /// Draws the space-time diagram: a lane for each node with its roles, an arrow for each message,
 /// marks, notes, ruler and cursor. Arrows that are too dense are combined into bundles with a

@@ -74,7 +74,7 @@ Drawing drawTimelineCursor(const trace::Trace& trace, std::uint64_t events, cons
     if (lane == options.lanes.end() || at < scale.gutter || at > scale.width) {
         return drawing;
     }
-    const auto lanes = layOutLanes(options.lanes.size(), scale.height);
+    const auto lanes = layOutLanes(trace.about(), options, scale.height);
     const double y =
         lanes.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
     if (y >= rulerHeight - 4) {

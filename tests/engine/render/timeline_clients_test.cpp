@@ -83,7 +83,7 @@ std::set<std::string> textsOf(const Drawing& drawing)
 /// The number of operations that the bars represent. Each bar must be inside of the lanes.
 std::uint64_t operationsIn(const Drawing& drawing, const Crowd& crowd, NodeId lane)
 {
-    const auto places = layOutLanes(crowd.options.lanes.size(), crowd.scale.height);
+    const auto places = layOutLanes(crowd.index->about(), crowd.options, crowd.scale.height);
     const auto place = std::ranges::find(crowd.options.lanes, lane) - crowd.options.lanes.begin();
     const double y = places.y(static_cast<std::size_t>(place), 0);
     std::uint64_t count = 0;

@@ -1,4 +1,3 @@
-#include "engine/render/timeline/minimap.h"
 #include "engine/render/timeline/timeline.h"
 #include "engine/trace/causality.h"
 #include "engine/trace/late_record.h"
@@ -464,7 +463,7 @@ TEST(Timeline, FiftyLanesFitOrScroll)
 {
     const Story run(5000, 50);
     EXPECT_EQ(run.options.lanes.size(), 51U);
-    const auto places = layOutLanes(51, 600);
+    const auto places = layOutLanes(run.index.about(), run.options, 600);
     EXPECT_GE(places.spacing, 15);
     EXPECT_GT(places.maxScroll, 0);
     auto scrolled = run.options;
@@ -607,49 +606,25 @@ TEST(TimelineIndex, KnowsWhatIsInFlight)
     }
 }
 
-TEST(Minimap, ShowsTheViewAndTheFaults)
+TEST(Timeline, LanesThatFillAPaneKeepTheirSpacingOrScroll)
 {
-    const auto& run = million();
-    const MinimapScale scale{1000, 30, run.end()};
-    const auto drawing = drawMinimap(run.index, scale, Instant(1s), Instant(9s), Instant(5s));
-    EXPECT_LT(drawing.items.size(), 600U);
-    const auto& view = std::get<RectItem>(drawing.items.back().shape);
-    EXPECT_NEAR(view.rect.x, scale.x(Instant(1s)), 0.01);
-    EXPECT_NEAR(view.rect.x + view.rect.width, std::max(scale.x(Instant(9s)), view.rect.x + 6),
-                0.01);
-    EXPECT_NEAR(static_cast<double>((scale.at(scale.x(Instant(7s))) - Instant(7s)).count()), 0, 2);
-}
-
-TEST(Branches, ALongNameIsCutBetweenCharacters)
-{
-    std::string name;
-    for (int i = 0; i < 60; ++i) {
-        name += "任";
-    }
-    const std::vector<BranchLine> lines{{1, 0, "main", Instant{}, Instant(100ms), false},
-                                        {2, 1, name, Instant(40ms), Instant(90ms), true}};
-    const auto drawing = drawBranches(lines, 1000, 78, Instant(60ms), "", sample::FixedMeasure());
-    EXPECT_TRUE(std::ranges::any_of(drawing.items, [](const DrawingItem& item) {
-        const auto* text = std::get_if<TextItem>(&item.shape);
-        return text != nullptr && text->text.ends_with("任…");
-    }));
-}
-
-TEST(Branches, StartAtTheirForks)
-{
-    const std::vector<BranchLine> lines{{1, 0, "main", Instant{}, Instant(100ms), false},
-                                        {2, 1, "what if", Instant(40ms), Instant(90ms), true}};
-    const auto drawing =
-        drawBranches(lines, 1000, 78, Instant(60ms), "Branches", sample::FixedMeasure());
-    EXPECT_EQ(drawing.height, branchesHeight(2));
-    EXPECT_EQ(branchesHeight(1), 0);
-    for (const auto& item : drawing.items) {
-        if (const auto* path = std::get_if<PathItem>(&item.shape)) {
-            EXPECT_EQ(item.hitTarget.count, 2U);
-            EXPECT_LT(path->points.front().y, path->points.back().y);
+    const Story run(100, 9);
+    for (const bool steps : {false, true}) {
+        for (std::ptrdiff_t count = 1; count <= 9; ++count) {
+            const TimelineOptions options{
+                .lanes = {run.options.lanes.begin(), run.options.lanes.begin() + count},
+                .steps = steps,
+                .fillsHeight = true};
+            for (int height = 100; height < 700; height += 7) {
+                const auto lanes = layOutLanes(run.index.about(), options, height);
+                const double bottom =
+                    lanes.y(options.lanes.size() - 1, lanes.maxScroll) + lanes.spacing / 2;
+                ASSERT_GE(lanes.spacing, 24);
+                ASSERT_NEAR(bottom, height - 7, 7.01) << count << " lanes in " << height;
+                ASSERT_TRUE(lanes.maxScroll == 0 || options.lanes.size() > fittingLanes(height));
+            }
         }
     }
-    EXPECT_EQ(drawing.hitTest({500, drawing.height - 12}, 2).count, 2U);
 }
 
 } // namespace

@@ -3,13 +3,14 @@
 #include "tests/support/layout_defects.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/theme/painter.h"
-#include "views/panels/strip/fault_strip.h"
 #include "views/panels/timeline/canvas.h"
 
 #include <QClipboard>
 #include <QImage>
 
 #include <gmock/gmock.h>
+
+#include <fmt/format.h>
 
 namespace lightcone::window {
 namespace {
@@ -39,9 +40,18 @@ protected:
         return *window().findChild<panels::timeline::Canvas*>();
     }
 
-    [[nodiscard]] bool showsStrip() const
+    /// Returns the y of each lane's name.
+    [[nodiscard]] std::vector<double> laneYs() const
     {
-        return window().findChild<panels::strip::FaultStrip*>()->isVisible();
+        std::vector<double> ys;
+        for (const auto& item : canvas().renderedTimeline()->drawing.items) {
+            const auto* box = std::get_if<render::RectItem>(&item.shape);
+            if (box != nullptr && box->rect.x == 0
+                && item.hitTarget.kind == render::HitTarget::Kind::Lane) {
+                ys.push_back(box->rect.centre().y);
+            }
+        }
+        return ys;
     }
 
     [[nodiscard]] QImage copyPicture() const
@@ -54,54 +64,31 @@ protected:
     }
 };
 
-TEST_F(MessageDiagramWindow, AFreeRunGetsHalfOfTheHeightAndNamesItsRounds)
+TEST_F(MessageDiagramWindow, AFreeRunHasRoomForItsRounds)
 {
     start("cluster raft nodes=5 seed=1 preVote=false\n", std::chrono::milliseconds(400));
-    EXPECT_GE(canvas().height(), window().height() / 2);
-    EXPECT_THAT(allTexts(canvas().renderedTimeline()->drawing),
-                testing::IsSupersetOf({"RequestVote, term 1", "✓ 3 of 5 votes"}));
+    EXPECT_THAT(
+        allTexts(canvas().renderedTimeline()->drawing),
+        testing::IsSupersetOf({testing::Matcher<std::string>("RequestVote, term 1"),
+                               testing::Matcher<std::string>(testing::HasSubstr("3 of 5"))}));
 }
 
-TEST_F(MessageDiagramWindow, TheStripAppearsOnRequestOrWithATimedFault)
+TEST_F(MessageDiagramWindow, LanesFillTheHeightAndTrafficMovesNone)
 {
-    start("cluster raft nodes=3\n", std::chrono::milliseconds(400));
-    EXPECT_FALSE(showsStrip());
-    auto& toggle = *window().actions()["faultStrip"];
-    toggle.trigger();
-    EXPECT_TRUE(showsStrip());
-    toggle.trigger();
-    EXPECT_FALSE(showsStrip());
-
-    start("cluster raft nodes=3\nat 2s crash n1\n", std::chrono::milliseconds(400));
-    EXPECT_TRUE(showsStrip());
-}
-
-TEST_F(MessageDiagramWindow, TheFirstRequestsOfTwoClientsMoveNoBox)
-{
-    start("cluster raft nodes=5 clients=4\nat 500ms request put x 1 from c1\n"
-          "at 500ms request put y 1 from c2\n",
-          std::chrono::milliseconds(400));
-    const auto yOfLastNode = [this] {
-        for (const auto& item : canvas().renderedTimeline()->drawing.items) {
-            if (const auto* text = std::get_if<render::TextItem>(&item.shape);
-                text != nullptr && text->text == "n5") {
-                return text->at.y;
-            }
-        }
-        return -1.0;
-    };
-    const auto before = yOfLastNode();
-    runFor(std::chrono::milliseconds(200));
-    settle();
-    ASSERT_EQ(canvas().renderedTimeline()->lanes.size(), 7U);
-    EXPECT_GT(before, 0);
-    EXPECT_EQ(yOfLastNode(), before);
-}
-
-TEST_F(MessageDiagramWindow, TheStripAppearsWithALoad)
-{
-    start("cluster raft nodes=3\nload rate=5/s\n", std::chrono::milliseconds(600));
-    EXPECT_TRUE(showsStrip());
+    for (const std::size_t nodes : {3U, 5U}) {
+        start(fmt::format("cluster raft nodes={} clients=4\nat 500ms load rate=100/s\n", nodes)
+                  .c_str(),
+              std::chrono::milliseconds(400));
+        const auto before = laneYs();
+        ASSERT_EQ(before.size(), nodes + 1);
+        const double spacing = before[1] - before[0];
+        EXPECT_GE(spacing, 24);
+        EXPECT_NEAR(before.back(), canvas().height() - spacing, spacing / 2 + 1);
+        runFor(std::chrono::milliseconds(400));
+        settle();
+        EXPECT_EQ(laneYs(), before);
+        EXPECT_EQ(canvas().renderedTimeline()->maxScroll, 0);
+    }
 }
 
 TEST_F(MessageDiagramWindow, CopiesTheVisibleRangeOnPaperWithOrWithoutClients)

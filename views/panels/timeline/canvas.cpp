@@ -10,6 +10,8 @@
 #include <QPainter>
 #include <QToolTip>
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace lightcone::panels::timeline {
@@ -51,6 +53,12 @@ Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
          {&common::run::ManualStepper::listChanged, &common::run::ManualStepper::modeChanged}) {
         connect(&run.stepper(), signal, this, [this] { requestPictureNow(Transition::Glide); });
     }
+    connect(&run.stepper(), &common::run::ManualStepper::hidesFutureChanged, this, [this] {
+        if (showsSteps() && m_run.isOpen()) {
+            m_follower.followSteps(true, interaction());
+        }
+        update();
+    });
     connect(&run.perspective(), &common::run::PerspectiveModel::changed, this,
             &Canvas::requestPicture);
     connect(&run.valueHistory(), &common::run::ValueHistoryModel::selectionChanged, this,
@@ -174,8 +182,8 @@ void Canvas::requestPictureNow(Transition transition)
     }
     // During manual stepping, wait for the list of choices, which arrives within a frame. A picture
     // without the choices would flicker after each step.
-    if (const auto& stepper = m_run.stepper(); stepper.isActive() && stepper.isAtEnd()
-        && stepper.isListing() && !m_run.snapshot().running && m_run.abilities().changePace) {
+    if (m_content.showsChoices() && m_run.stepper().isListing() && !m_run.snapshot().running
+        && m_run.abilities().changePace) {
         return;
     }
     m_navigator.updateSize();
@@ -273,6 +281,12 @@ void Canvas::setLesson(bool lesson)
     m_navigator.refresh();
 }
 
+void Canvas::setPresented(bool presented)
+{
+    m_content.setPresented(presented);
+    requestPicture();
+}
+
 void Canvas::setHighlight(const render::Highlight& highlight)
 {
     if (m_content.setHighlights(highlight)) {
@@ -336,7 +350,11 @@ bool Canvas::event(QEvent* event)
 
 void Canvas::keyPressEvent(QKeyEvent* event)
 {
-    if (!m_input.keyPress(*event)) {
+    constexpr std::array steppingKeys{Qt::Key_Left, Qt::Key_Right, Qt::Key_PageUp,
+                                      Qt::Key_PageDown};
+    const bool belongsToWindow =
+        m_content.isPresented() && std::ranges::contains(steppingKeys, event->key());
+    if (belongsToWindow || !m_input.keyPress(*event)) {
         QWidget::keyPressEvent(event);
     }
 }
@@ -366,6 +384,12 @@ void Canvas::paintEvent(QPaintEvent*)
         return;
     }
     paintPicture(painter);
+    // The step axis ends at the cursor by itself. The other pictures always have the whole run.
+    if (m_content.hidesLaterEvents() && !showsSteps()) {
+        const double left = std::max(m_navigator.cursorX(), scale().gutter);
+        painter.fillRect(QRectF(left, 0, std::max(width() - left, 0.0), height()),
+                         m_theme.colorOf(render::ColorRole::Background));
+    }
     const auto shown = m_content.shownOptions();
     if (showsSteps() == (scale().steps != nullptr)) {
         painter.save();

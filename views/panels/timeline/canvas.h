@@ -84,9 +84,12 @@ public:
     /// Sets the lesson mode, in which the picture ends at the lesson's position and has no
     /// narration.
     void setLesson(bool lesson);
+    /// A presentation keeps the pending choices narrow, and steps with the arrow and page keys.
+    void setPresented(bool presented);
     void setHighlight(const render::Highlight& highlight);
 
     void zoom(double x, double factor) { m_navigator.zoom(x, factor); }
+    void zoomAtCursor(double factor) { m_navigator.zoom(m_navigator.cursorX(), factor); }
     void pan(double pixels) { m_navigator.pan(pixels); }
     void fit() { m_navigator.fit(); } ///< shows the whole run
     /// Chooses the initial view: all of a recording, otherwise the part around the cursor, where
@@ -173,6 +176,7 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override { m_input.mouseMove(*event); }
     void mouseReleaseEvent(QMouseEvent* event) override { m_input.mouseRelease(*event); }
     void mouseDoubleClickEvent(QMouseEvent* event) override { m_input.mouseDoubleClick(*event); }
+    void leaveEvent(QEvent* /*event*/) override { m_input.leave(); }
     void keyPressEvent(QKeyEvent* event) override;
 
 private:

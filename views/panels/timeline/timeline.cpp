@@ -3,16 +3,16 @@
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/timeline/guesses.h"
-#include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/queries/example_queries.h"
 #include "views/common/run/queries/query_completer.h"
+#include "views/common/run/queries/search_query.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
+#include "views/panels/timeline/view_menu.h"
 #include "views/panels/timeline/watch_row.h"
 
 #include <QActionGroup>
@@ -26,53 +26,6 @@
 
 namespace lightcone::panels::timeline {
 
-namespace {
-
-/// A group of buttons that disappears if its row is too narrow. Their commands remain available in
-/// the command palette.
-class OptionalButtons final : public QWidget
-{
-public:
-    explicit OptionalButtons(QLayout* buttons)
-        : m_buttons(new QWidget(this))
-    {
-        buttons->setContentsMargins(0, 0, 0, 0);
-        m_buttons->setLayout(buttons);
-        m_buttons->installEventFilter(this);
-        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    }
-
-    [[nodiscard]] QSize sizeHint() const override { return m_buttons->sizeHint(); }
-
-protected:
-    void resizeEvent(QResizeEvent*) override { layOutButtons(); }
-
-    bool eventFilter(QObject*, QEvent* event) override
-    {
-        if (event->type() == QEvent::LayoutRequest) {
-            updateGeometry();
-            layOutButtons();
-        }
-        return false;
-    }
-
-private:
-    void layOutButtons()
-    {
-        // The buttons are moved out of view instead of hidden, so that their layout still reports
-        // size changes.
-        const bool fits = width() >= sizeHint().width();
-        m_buttons->setGeometry(QRect(QPoint(fits ? 0 : width(), 0), sizeHint()));
-        for (auto* button : m_buttons->findChildren<QToolButton*>()) {
-            button->setFocusPolicy(fits ? Qt::TabFocus : Qt::NoFocus);
-        }
-    }
-
-    QWidget* m_buttons;
-};
-
-} // namespace
-
 Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                    common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
@@ -85,12 +38,13 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     , m_filter(new QLineEdit(m_head))
     , m_cone(new QToolButton(m_head))
     , m_openFilter(new QToolButton(m_head))
+    , m_openMenu(new QToolButton(m_head))
     , m_title(new QLabel(m_head))
     , m_strips(new QWidget(this))
 {
     auto* tools = makeTools();
     auto* column = new QVBoxLayout(this);
-    column->setSpacing(common::theme::Space::small);
+    column->setSpacing(0);
     column->addWidget(m_head);
     auto* whole = new QWidget(this);
     auto* lanes = new QHBoxLayout(whole);
@@ -99,24 +53,10 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     lanes->addWidget(m_canvas, 1);
     lanes->addWidget(makeScrollBar());
     column->addWidget(whole, 1);
-    auto* strips = new QVBoxLayout(m_strips);
-    strips->setContentsMargins(0, 0, 0, 0);
-    strips->setSpacing(common::theme::Space::small);
+    m_watches->setContentsMargins(0, 0, 0, 0);
     m_watches->setSpacing(0);
-    strips->addLayout(m_watches);
-    auto* minimap = new Minimap(*m_canvas, m_strips);
-    strips->addWidget(minimap);
-    auto* branches = new BranchBar(theme, cursor, run, m_strips);
-    strips->addWidget(branches);
-    // The fault strip replaces the minimap, because it already shows the whole run. It also hides
-    // the branch bar: each drag adds a branch, whose new row would move the lanes under the mouse.
-    connect(m_canvas, &Canvas::viewChanged, minimap, [this, minimap, branches] {
-        // On the step axis, a minimap over time would take space from the lanes and add little.
-        minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->showsSteps()
-                            && !m_canvas->isAboveStrip());
-        branches->setAllowed(!m_canvas->isAboveStrip());
-        m_cone->setVisible(showsCone());
-    });
+    m_strips->setLayout(m_watches);
+    connect(m_canvas, &Canvas::viewChanged, this, [this] { m_cone->setVisible(showsCone()); });
     column->addWidget(m_strips);
     setAutoFillBackground(true);
     const auto dress = [this, &theme] {
@@ -180,6 +120,13 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
     key->setMinimumWidth(1);
     row->addWidget(key, 1, Qt::AlignRight);
     row->addWidget(only, 0, Qt::AlignRight);
+    m_openMenu->setObjectName("timelineView");
+    m_openMenu->setText(tr("View ▾"));
+    m_openMenu->setToolTip(tr("Zoom and axis. The mouse wheel zooms too."));
+    m_openMenu->setProperty("quiet", true);
+    m_openMenu->setPopupMode(QToolButton::InstantPopup);
+    m_openMenu->setMenu(new ViewMenu(*m_canvas, m_run, m_openMenu));
+    row->addWidget(m_openMenu, 0, Qt::AlignRight);
     const auto refresh = [this, &whole, &tools, diagram, only, key] {
         const auto& selection = m_run.selection();
         const auto* figure = selection.figure();
@@ -240,15 +187,9 @@ void Timeline::setLesson(bool lesson)
 void Timeline::setPresented(bool presented)
 {
     if (std::exchange(m_isPresented, presented) != presented) {
+        m_canvas->setPresented(presented);
         updateVisibleParts();
     }
-}
-
-/// Returns true during manual stepping on the step axis, where the buttons for other views are
-/// hidden. Shortcuts and the command palette still offer those views.
-bool Timeline::showsOnlyStepping() const
-{
-    return m_run.stepper().isActive() && m_canvas->showsSteps() && !m_canvas->showsOverview();
 }
 
 bool Timeline::showsCone() const
@@ -257,7 +198,7 @@ bool Timeline::showsCone() const
 }
 
 /// Returns true if the timeline is the only picture of a lesson. It then has neither a title nor
-/// buttons for its axis.
+/// a menu.
 bool Timeline::isSelectionIsolated() const
 {
     const auto& staging = m_run.staging();
@@ -269,73 +210,18 @@ void Timeline::updateVisibleParts()
     // Outside of a lesson, the surrounding panel shows the title.
     m_title->setVisible(m_lesson && !isSelectionIsolated());
     m_openFilter->setVisible(!isSelectionIsolated());
+    m_openMenu->setVisible(!isSelectionIsolated());
     // Reserve the height of a button, so that nothing moves when a button appears.
     m_head->setMinimumHeight(m_openFilter->sizeHint().height());
     m_filter->setVisible(m_openFilter->isChecked());
     m_cone->setVisible(showsCone());
     m_strips->setVisible(!m_lesson && !m_isPresented && !m_run.selection().isIsolated());
-    const int side = m_lesson || m_isPresented ? 4 : common::theme::Space::wide;
-    const int vertical = m_isPresented ? 0 : common::theme::Space::small;
-    layout()->setContentsMargins(side, vertical, side, vertical);
+    const int side = m_lesson || m_isPresented ? 4 : common::theme::Space::medium;
+    layout()->setContentsMargins(side, 0, side, 0);
     showCounts();
 }
 
-QLayout* Timeline::makeAxisButtons()
-{
-    auto* row = new QHBoxLayout;
-    for (const bool steps : {true, false}) {
-        auto* button = new QToolButton(m_head);
-        button->setObjectName(steps ? "steps" : "time");
-        button->setCheckable(true);
-        const auto refresh = [this, button, steps] {
-            const bool timeless =
-                m_run.trace() && !trace::capabilitiesOf(m_run.trace()->about()).seesTimes;
-            button->setText(steps ? tr("Steps") : timeless ? tr("Compact") : tr("Time"));
-            button->setToolTip(
-                steps ? tr("Spaces events so that their labels fit, and compresses idle time")
-                    : timeless ? tr("The log has no timestamps, so all steps are equally wide")
-                               : tr("Uses a linear time axis"));
-            button->setChecked(m_canvas->showsSteps() == steps);
-            button->setVisible(!m_canvas->showsOverview() && !showsOnlyStepping()
-                               && !(isSelectionIsolated() && m_canvas->showsSteps()));
-        };
-        refresh();
-        connect(button, &QToolButton::clicked, this, [this, steps, refresh] {
-            m_canvas->chooseSteps(steps);
-            refresh();
-        });
-        connect(m_canvas, &Canvas::viewChanged, button, refresh);
-        row->addWidget(button);
-    }
-    return row;
-}
-
-QLayout* Timeline::makeOverviewButtons()
-{
-    auto* row = new QHBoxLayout;
-    for (const bool overview : {true, false}) {
-        auto* button = new QToolButton(m_head);
-        button->setObjectName(overview ? "overview" : "messages");
-        button->setCheckable(true);
-        button->setText(overview ? tr("Overview") : tr("Messages"));
-        button->setToolTip(overview ? tr("The whole run: its faults, roles and responses (O)")
-                                    : tr("The messages around the cursor (O)"));
-        const auto refresh = [this, button, overview] {
-            button->setChecked(m_canvas->showsOverview() == overview);
-            button->setVisible(!m_lesson && !showsOnlyStepping());
-        };
-        refresh();
-        connect(button, &QToolButton::clicked, this, [this, overview, refresh] {
-            overview ? m_canvas->showOverview() : m_canvas->showMessages();
-            refresh();
-        });
-        connect(m_canvas, &Canvas::viewChanged, button, refresh);
-        row->addWidget(button);
-    }
-    return row;
-}
-
-QLayout* Timeline::makeClocksButton()
+QWidget* Timeline::makeClocksButton()
 {
     using render::ClockKind;
     auto* button = new QToolButton(m_head);
@@ -368,9 +254,7 @@ QLayout* Timeline::makeClocksButton()
     refresh();
     connect(m_canvas, &Canvas::viewChanged, button, refresh);
     connect(&m_run, &common::run::RunView::stagingChanged, button, refresh);
-    auto* row = new QHBoxLayout;
-    row->addWidget(button);
-    return row;
+    return button;
 }
 
 /// Creates the scroll bar for the lanes, which is visible only while some lanes do not fit.
@@ -402,7 +286,7 @@ QWidget* Timeline::makeTools()
     m_title->setIndent(common::theme::Space::medium);
     m_counts->setProperty("kind", "muted");
     m_counts->setTextFormat(Qt::PlainText);
-    m_counts->setMinimumWidth(1);
+    m_counts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_counts->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_filter->setAccessibleName(tr("Timeline filter"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
@@ -423,10 +307,7 @@ QWidget* Timeline::makeTools()
     connect(m_canvas, &Canvas::viewChanged, everything,
             [this, everything] { everything->setVisible(m_canvas->hasHiddenParts()); });
     row->addWidget(everything);
-    row->addWidget(new OptionalButtons(makeClocksButton()));
-    row->addWidget(new OptionalButtons(makeAxisButtons()));
-    row->addSpacing(common::theme::Space::medium);
-    row->addLayout(makeOverviewButtons());
+    row->addWidget(makeClocksButton());
     m_openFilter->setObjectName("filter");
     m_openFilter->setText(tr("Filter…"));
     m_openFilter->setCheckable(true);
@@ -518,10 +399,7 @@ void Timeline::applyFilter()
     if (text.isEmpty() || !m_run.isOpen() || !m_run.trace()) {
         m_canvas->setFilter({});
     } else {
-        auto question = analysis::query::Query::parse(
-            text.toStdString(),
-            analysis::query::QueryContext::forRun(m_run.trace()->about(),
-                                                  analysis::query::Scope::Events));
+        auto question = common::run::searchQueryOf(text, m_run);
         if (question) {
             m_canvas->setFilter(std::move(*question));
         } else {
@@ -536,6 +414,27 @@ void Timeline::applyFilter()
         emit filterChanged(text);
     }
     showCounts();
+}
+
+/// Returns how many events match the filter. If that is shortened, the label's tooltip has it all.
+QString Timeline::matchesText(const RenderedTimeline& shown)
+{
+    const auto matches = common::run::EventFormatter::countText(shown.matches);
+    auto text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown.events)).arg(matches);
+    if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
+        m_counts->setToolTip(plainTooltip(text)); // A clipped total would be a wrong number.
+        text = matches;
+    }
+    if (shown.checked < shown.events) {
+        text += QStringLiteral(" · ")
+            + tr("searching, %1 %")
+                  .arg(shown.checked * 100 / std::max<std::uint64_t>(1, shown.events));
+    }
+    if (!shown.queryError.empty()) {
+        text += QStringLiteral(" · ") + common::run::errorMessage(fail(shown.queryError));
+        m_counts->setToolTip(plainTooltip(text));
+    }
+    return text;
 }
 
 void Timeline::showCounts()
@@ -553,38 +452,21 @@ void Timeline::showCounts()
     }
     m_counts->setToolTip({});
     const auto& shown = m_canvas->renderedTimeline();
-    if (!shown || !m_run.isOpen()
-        || ((m_lesson || shown->isOverview || showsOnlyStepping()) && !shown->found)) {
+    if (!shown || !m_run.isOpen() || (m_lesson && !shown->found)) {
         m_counts->clear();
         return;
     }
-    auto text = tr("%Ln events", nullptr, static_cast<int>(shown->events)) + QStringLiteral(" · ")
-        + tr("%n kinds", nullptr, static_cast<int>(shown->kinds));
-    if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
+    auto text = shown->found ? matchesText(*shown)
+        : shown->isOverview  ? tr("Scroll to zoom in on the messages")
+                             : QString();
+    if (!shown->found && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
         text.clear(); // show nothing rather than a truncated word
-    }
-    if (shown->found) {
-        text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))
-                   .arg(common::run::EventFormatter::countText(shown->matches));
-        if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
-            m_counts->setToolTip(plainTooltip(text)); // A clipped total would be a wrong number.
-            text = common::run::EventFormatter::countText(shown->matches);
-        }
-        if (shown->checked < shown->events) {
-            text += QStringLiteral(" · ")
-                + tr("searching, %1 %")
-                      .arg(shown->checked * 100 / std::max<std::uint64_t>(1, shown->events));
-        }
-        if (!shown->queryError.empty()) {
-            text += QStringLiteral(" · ") + common::run::errorMessage(fail(shown->queryError));
-            m_counts->setToolTip(plainTooltip(text));
-        }
     }
     render::Vocabulary vocabulary;
     common::run::EventFormatter::translateVocabulary(vocabulary);
     if (const auto key =
             render::legendOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
-        !key.empty()) {
+        !key.empty() && (shown->found || !shown->isOverview)) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
         m_counts->setToolTip(plainTooltip(text));
         if (!shown->found && m_counts->isVisible()

@@ -4,7 +4,6 @@
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/theme.h"
 #include "views/panels/timeline/canvas.h"
-#include "views/panels/timeline/strips.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -14,7 +13,7 @@
 
 namespace lightcone::panels::timeline {
 
-/// The timeline with its filter, the switch for the causal cone, the minimap and the branches.
+/// The timeline with its filter, the switch for the causal cone, and the watched conditions.
 class Timeline final : public QWidget
 {
     Q_OBJECT
@@ -29,10 +28,10 @@ public:
 
     [[nodiscard]] Canvas& canvas() { return *m_canvas; }
 
-    /// Sets the lesson mode, which shows steps without narration and minimap, and hides the filter
+    /// Sets the lesson mode, which shows steps without narration, and hides the filter
     /// behind a button.
     void setLesson(bool lesson);
-    /// A presentation gives all the height to the lanes.
+    /// A presentation gives all the height to the lanes, and little width to the pending choices.
     void setPresented(bool presented);
 
     /// Shows the whole run without arrows.
@@ -64,15 +63,13 @@ private:
     QWidget* makeTools();
     void followSelectedRange();
     void addRequestView(QWidget& whole, QWidget& tools);
-    QLayout* makeAxisButtons();
-    QLayout* makeOverviewButtons();
-    QLayout* makeClocksButton();
+    QWidget* makeClocksButton();
     [[nodiscard]] bool isSelectionIsolated() const;
-    [[nodiscard]] bool showsOnlyStepping() const;
     [[nodiscard]] bool showsCone() const;
     void updateVisibleParts();
     void applyFilter();
     void showCounts();
+    [[nodiscard]] QString matchesText(const RenderedTimeline& shown);
     void recreateWatches();
 
     const common::theme::Theme& m_theme;
@@ -84,8 +81,9 @@ private:
     QLineEdit* m_filter;
     QToolButton* m_cone;
     QToolButton* m_openFilter;
+    QToolButton* m_openMenu;
     QLabel* m_title;
-    QWidget* m_strips; ///< watched conditions, minimap and branches
+    QWidget* m_strips; ///< the watched conditions
     bool m_isPresented = false;
     bool m_lesson = false;
     QVBoxLayout* m_watches = new QVBoxLayout;

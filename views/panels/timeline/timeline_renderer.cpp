@@ -1,7 +1,8 @@
 #include "views/panels/timeline/timeline_renderer.h"
 
+#include <QDeadlineTimer>
+
 #include <algorithm>
-#include <bitset>
 #include <utility>
 
 namespace lightcone::panels::timeline {
@@ -38,22 +39,17 @@ public:
             m_overview = std::make_unique<render::OverviewIndex>(order.trace);
             m_version = order.version;
             m_filterVersion = 0;
-            m_kinds.reset();
-            m_kindsUpTo = 0;
             m_cone = {};
             m_filter.reset();
         }
         m_index->grow(order.last);
         m_overview->grow(EventId(m_index->size()));
         const bool more = evaluateFilter(order);
-        countKinds();
 
         auto made = std::make_shared<RenderedTimeline>();
         auto& options = order.options;
         layOutLanes(order, *made);
         const auto size = m_index->size();
-        const auto end = std::max(size > 0 ? order.trace->operator[](EventId(size)).at : Instant{},
-                                  options.cursor);
         if (options.lightCone && !order.overview) {
             // The causal future grows with the trace.
             if (m_cone.apex() != options.selected || m_coneSize != size) {
@@ -64,9 +60,8 @@ public:
             options.lightCone = static_cast<bool>(m_cone.apex());
         }
         options.matches = order.filter ? m_matches.get() : nullptr;
-        draw(order, end, *made);
+        draw(order, *made);
         made->events = size;
-        made->kinds = m_kinds.count();
         made->serial = order.serial;
         made->version = order.version;
         made->trace = order.trace;
@@ -86,7 +81,10 @@ private:
     {
         auto& options = order.options;
         auto& scale = order.scale;
-        options.readableLanes = render::readableLanes(scale.height);
+        // A lesson's text names its clients, so they keep their lanes in a low pane.
+        constexpr std::size_t lanesOfLesson = 8;
+        options.readableLanes =
+            std::max(render::readableLanes(scale.height), options.lesson ? lanesOfLesson : 0);
         if (order.groupsSimilarNodes && !order.overview && m_index->size() > 0) {
             // A node keeps its own lane for a while after a fault or a notable role, so that the
             // lanes do not regroup with each event.
@@ -115,7 +113,7 @@ private:
         options.scroll = std::clamp(options.scroll, 0.0, made.maxScroll);
     }
 
-    void draw(RenderRequest& order, Instant end, RenderedTimeline& made) const
+    void draw(RenderRequest& order, RenderedTimeline& made) const
     {
         const auto& options = order.options;
         if (order.overview) {
@@ -141,13 +139,6 @@ private:
         order.painter->repaint(made.image, continues ? m_previous->drawing : made.drawing,
                                made.drawing, order.pixelRatio);
         made.glides = order.glides;
-        made.minimapScale = {made.scale.width, order.minimapHeight, end};
-        if (!options.lesson && !order.overview) {
-            const auto minimap =
-                render::drawMinimap(*m_index, made.minimapScale, made.scale.first,
-                                    made.scale.last(), options.cursor, options.matches);
-            made.minimap = order.painter->renderImage(minimap, order.pixelRatio);
-        }
     }
 
     /// Applies the filter to a range of events. Returns whether some remain.
@@ -163,8 +154,9 @@ private:
             m_matches = std::make_shared<std::vector<std::uint32_t>>();
             m_filterVersion = order.filterVersion;
         }
-        // Each batch is limited to a few milliseconds, so that the picture keeps up with the mouse.
-        const auto until = std::min(m_index->size(), m_filter->processedCount() + 60'000);
+        // Each batch is limited in time, so that the picture keeps up with the mouse.
+        const QDeadlineTimer deadline(std::chrono::milliseconds(30));
+        const auto until = m_index->size();
         auto matches = m_matches;
         if (m_filter->processedCount() < until) {
             matches = std::make_shared<std::vector<std::uint32_t>>(*m_matches);
@@ -173,20 +165,12 @@ private:
             if (m_filter->matchNext()) {
                 matches->push_back(static_cast<std::uint32_t>(m_filter->processedCount()));
             }
+            if (m_filter->processedCount() % 256 == 0 && deadline.hasExpired()) {
+                break;
+            }
         }
         m_matches = std::move(matches);
-        return until < m_index->size();
-    }
-
-    void countKinds()
-    {
-        // Read a limited number of events per picture. New event kinds rarely appear late in a run,
-        // so the count is usually right before all events are read.
-        const auto size = m_index->size();
-        const auto until = std::min(size, m_kindsUpTo + 200'000);
-        for (; m_kindsUpTo < until; ++m_kindsUpTo) {
-            m_kinds.set(static_cast<std::size_t>(m_index->trace()[EventId(m_kindsUpTo + 1)].kind));
-        }
+        return m_filter->processedCount() < until;
     }
 
     std::unique_ptr<render::TimelineIndex> m_index;
@@ -197,8 +181,6 @@ private:
     std::uint64_t m_filterVersion = 0;
     std::optional<analysis::query::EventFilter> m_filter;
     std::shared_ptr<std::vector<std::uint32_t>> m_matches;
-    std::bitset<64> m_kinds;
-    std::uint64_t m_kindsUpTo = 0;
     RenderedTimelinePtr m_previous;
     std::shared_ptr<common::theme::Painter> m_painter; ///< the painter that drew m_previous
 };

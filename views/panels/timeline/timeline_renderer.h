@@ -1,7 +1,6 @@
 #pragma once
 
 #include "engine/analysis/query/query.h"
-#include "engine/render/timeline/minimap.h"
 #include "engine/render/timeline/overview.h"
 #include "engine/render/timeline/steps.h"
 #include "views/common/run/worker.h"
@@ -36,7 +35,6 @@ struct RenderRequest
     render::MessageTypes hidden{};
     std::optional<analysis::query::Query> filter{};
     std::uint64_t filterVersion = 0;
-    double minimapHeight = 30;
     double pixelRatio = 1;
     std::shared_ptr<common::theme::Painter> painter{};
     std::shared_ptr<const render::TextMeasure> measure{};
@@ -50,8 +48,6 @@ struct RenderedTimeline
     render::Drawing drawing{};
     QImage image{};
     bool glides = false;
-    render::MinimapScale minimapScale{};
-    QImage minimap{};
     std::vector<NodeId> lanes{};
     std::vector<std::vector<NodeId>>
         foldedGroups{}; ///< the groups that were folded for lack of room
@@ -62,7 +58,6 @@ struct RenderedTimeline
     std::uint64_t events = 0;
     std::uint64_t checked = 0; ///< how many events the filter has checked
     std::uint64_t matches = 0;
-    std::size_t kinds = 0;
     std::uint64_t serial = 0;
     std::uint64_t version = 0; ///< copied from the RenderRequest
     std::shared_ptr<const std::vector<std::uint32_t>> found{};

@@ -36,7 +36,7 @@ void SteppingPanel::connectTo(WindowCommands& /*commands*/)
     connect(m_view, &panels::stepping::SteppingView::ruleRequested, &m_cluster,
             &ClusterPanel::showAlgorithm);
     connect(&m_stage, &Stage::arranged, this,
-            [this] { m_view->showLastStep(!m_stage.showsPresentationBar()); });
+            [this] { m_view->setPresented(m_stage.showsPresentationBar()); });
     m_stage.installEventFilter(this);
     followMode();
 }

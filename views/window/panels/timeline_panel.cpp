@@ -1,6 +1,7 @@
 #include "views/window/panels/timeline_panel.h"
 
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
 #include "views/window/commands/commands.h"
 #include "views/window/lesson/lesson_stage.h"
@@ -22,6 +23,14 @@ TimelinePanel::TimelinePanel(PanelSet& panels)
             .content = m_view,
             .tools = m_view->headerRow(),
             .offered = true});
+    setCommand({.kind = PanelCommand::Kind::Toggle,
+                .id = "hideFuture",
+                .text = tr("Hide previews and future steps"),
+                .run =
+                    [this] {
+                        m_shared.run.stepper().setHidesFuture(m_actions["hideFuture"]->isChecked());
+                    },
+                .isInViewMenu = true});
 }
 
 void TimelinePanel::connectTo(WindowCommands& commands)
@@ -40,8 +49,12 @@ void TimelinePanel::connectTo(WindowCommands& commands)
         m_view->canvas().centreOn(m_shared.cursor.instant());
     });
 
-    connect(&m_view->canvas(), &panels::timeline::Canvas::viewChanged, this,
-            [this] { m_stage.setShowsMessages(!m_view->canvas().showsOverview()); });
+    const auto* stepper = &m_shared.run.stepper();
+    const auto checkAction = [this, stepper] {
+        m_actions["hideFuture"]->setChecked(stepper->hidesFuture());
+    };
+    connect(stepper, &common::run::ManualStepper::hidesFutureChanged, this, checkAction);
+    checkAction();
 
     const auto* filter = &m_panels.filter();
     connect(filter, &FilterBar::queryChanged, this,

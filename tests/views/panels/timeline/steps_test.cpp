@@ -74,6 +74,7 @@ protected:
     }
 
     QToolButton& button(const char* name) { return *timeline.findChild<QToolButton*>(name); }
+    QAction& entry(const char* name) { return *timeline.findChild<QAction*>(name); }
 
     common::theme::Theme theme;
     common::run::RunView run;
@@ -82,18 +83,18 @@ protected:
     Canvas& canvas = timeline.canvas();
 };
 
-TEST_F(StepsInTheWindow, ButtonsChooseTheAxisAndLongStretchesAreShownInTime)
+TEST_F(StepsInTheWindow, TheMenuChoosesTheAxisAndLongStretchesAreShownInTime)
 {
-    EXPECT_TRUE(button("steps").isChecked() && canvas.renderedTimeline()->scale.steps);
+    EXPECT_TRUE(entry("steps").isChecked() && canvas.renderedTimeline()->scale.steps);
     canvas.fit();
     settle();
-    EXPECT_TRUE(button("time").isChecked() && !canvas.renderedTimeline()->scale.steps);
+    EXPECT_TRUE(entry("time").isChecked() && !canvas.renderedTimeline()->scale.steps);
     const auto at = (*run.trace())[refusal()].at;
     canvas.showInterval(at, at);
-    EXPECT_TRUE(button("steps").isChecked());
-    button("time").click();
+    EXPECT_TRUE(entry("steps").isChecked());
+    entry("time").trigger();
     canvas.showInterval(at, at);
-    EXPECT_FALSE(button("steps").isChecked()) << "the user's choice stays";
+    EXPECT_FALSE(entry("steps").isChecked()) << "the user's choice stays";
 }
 
 TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
@@ -121,7 +122,7 @@ TEST_F(StepsInTheWindow, TheButtonClocksStampsTheEventsAndBringsTheStepsBack)
                 return QString::fromStdString(text).contains(QRegularExpression("^\\d+,\\d+,\\d+"));
             });
     };
-    button("time").click();
+    entry("time").trigger();
     settle();
     const auto choices = button("clocks").menu()->actions();
     choices.at(2)->trigger();
@@ -169,15 +170,27 @@ TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
                                             cursor.instant(), highlight};
     const auto exported = render::drawRecentSteps(index, recent, common::theme::FontMeasure(theme));
     EXPECT_EQ(allTexts(canvas.renderedTimeline()->drawing), allTexts(exported));
-    EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());
     const auto* filter = timeline.findChild<QLineEdit*>();
     EXPECT_FALSE(filter->isVisible());
     button("filter").click();
     EXPECT_TRUE(filter->isVisible());
-    timeline.setLesson(false);
-    button("time").click();
-    settle();
-    EXPECT_TRUE(timeline.findChild<Minimap*>()->isVisible() && button("overview").isVisible());
+}
+
+TEST_F(StepsInTheWindow, ZoomingAloneLeadsToTheOverviewAndBackToTheSteps)
+{
+    const auto zoomUntil = [&](double factor, auto hasArrived) {
+        for (int notch = 0; notch < 20 && !hasArrived(); ++notch) {
+            canvas.zoom(xOf(refusal()), factor);
+            settle();
+        }
+        return hasArrived();
+    };
+    goTo(refusal());
+    EXPECT_TRUE(zoomUntil(1.5, [&] { return canvas.renderedTimeline()->isOverview; }));
+    EXPECT_GE(canvas.scale().last(), run.now());
+    EXPECT_TRUE(zoomUntil(1 / 1.5, [&] { return canvas.scale().steps != nullptr; }));
+    EXPECT_GT(xOf(refusal()), canvas.scale().gutter);
+    EXPECT_LT(xOf(refusal()), canvas.width());
 }
 
 class PaintCounter final : public QObject

@@ -4,9 +4,9 @@
 #include "tests/views/real_run.h"
 #include "views/panels/timeline/timeline.h"
 
+#include <QAction>
 #include <QSignalSpy>
 #include <QTest>
-#include <QToolButton>
 
 #include <gtest/gtest.h>
 
@@ -338,7 +338,7 @@ protected:
 
     void press(const char* name)
     {
-        timeline->findChild<QToolButton*>(name)->click();
+        timeline->findChild<QAction*>(name)->trigger();
         settle();
     }
 
@@ -352,14 +352,13 @@ protected:
     }
 };
 
-TEST_F(TimelineOverviewTest, ASimulationOpensOnItsMessagesAndTheSwitchChangesThat)
+TEST_F(TimelineOverviewTest, ASimulationOpensOnItsMessagesAndTheMenuChangesThat)
 {
     EXPECT_TRUE(hasArrows());
     press("overview");
     EXPECT_FALSE(hasArrows());
     EXPECT_LE(canvas().scale().first, Instant{});
     EXPECT_GE(canvas().scale().last(), run.now());
-    EXPECT_FALSE(timeline->findChild<QToolButton*>("messages")->isChecked());
     EXPECT_TRUE(canvas().pictureOptions().overview);
     press("messages");
     EXPECT_TRUE(hasArrows());

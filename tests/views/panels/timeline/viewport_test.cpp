@@ -93,7 +93,7 @@ TEST(Viewport, ScrollsOnlyToALaneThatIsOutOfView)
         lanes.emplace_back(i);
     }
     Viewport viewport;
-    const auto layout = render::layOutLanes(lanes.size(), 400);
+    const auto layout = render::layOutLanes({}, {.lanes = lanes}, 400);
     viewport.revealLane(NodeId(2), lanes, layout, 400);
     viewport.revealLane(NodeId(41), lanes, layout, 400);
     EXPECT_EQ(viewport.laneScroll(), 0);

@@ -1,6 +1,7 @@
 #include "views/panels/timeline/canvas/cursor_follower.h"
 
 #include "engine/render/timeline/anomaly.h"
+#include "views/common/run/stepping/manual_stepper.h"
 
 #include <optional>
 #include <utility>
@@ -68,7 +69,8 @@ void CursorFollower::followSteps(bool jumped, Interaction interaction)
         m_stepViewport.endAt(event, m_cursor.instant());
         return;
     }
-    if (event.value >= m_run.eventCount() && !interaction.isSelecting) {
+    const bool isLastShown = event.value >= m_run.eventCount() || m_run.stepper().hidesFuture();
+    if (isLastShown && !interaction.isSelecting) {
         m_stepViewport.followEnd();
         return;
     }

@@ -43,6 +43,17 @@ void DiagramContent::setPreview(trace::TracePtr trace,
     m_previewEpisodeLog = std::move(episodeLog);
 }
 
+bool DiagramContent::hidesLaterEvents() const
+{
+    return m_run.stepper().hidesFuture() && !m_run.stepper().isAtEnd();
+}
+
+bool DiagramContent::showsChoices() const
+{
+    const auto& stepper = m_run.stepper();
+    return stepper.isActive() && (stepper.isAtEnd() || stepper.hidesFuture());
+}
+
 render::Vocabulary DiagramContent::vocabulary() const
 {
     return m_run.vocabulary();
@@ -84,6 +95,7 @@ render::TimelineOptions DiagramContent::timelineOptions() const
 render::TimelineOptions DiagramContent::shownOptions() const
 {
     auto options = timelineOptions();
+    options.fillsHeight = !m_mode.isLesson();
     if (const auto& shown = m_pictures.shown(); shown && !shown->isOverview) {
         options.lanes = shown->lanes;
         options.groups = m_folding.shownGroups(shown.get());
@@ -119,25 +131,26 @@ RenderRequest DiagramContent::renderRequest() const
     request.last = EventId(m_run.eventCount());
     request.scale = m_viewport.scale();
     request.options = timelineOptions();
-    constexpr double minHeightToReserve = 300;
-    if (request.trace && m_run.abilities().simulate && !m_run.staging()
-        && request.scale.height >= minHeightToReserve) {
-        // Two lanes are enough for two competing clients. More would crowd the nodes' lanes.
-        constexpr std::size_t concurrentClients = 2;
-        request.options.reservedClientLanes =
-            std::min(request.trace->about().clients.size(), concurrentClients);
-    }
+    request.options.fillsHeight = !m_mode.isLesson();
+    request.options.showsIdleClient = request.trace && m_run.abilities().simulate
+        && !m_mode.isLesson()
+        && request.trace->about().members.size() < render::fittingLanes(request.scale.height);
     request.view = m_stepViewport.view();
+    request.view.maxPendingShare = m_isPresented ? 0.2 : 1;
     if (request.view.last.value >= m_run.eventCount() && !m_mode.isLesson()) {
         request.view.now = m_run.now();
     }
-    if (const auto& stepper = m_run.stepper(); stepper.isActive() && stepper.isAtEnd()) {
-        request.view.pending = !stepper.isListing()
-            ? pendingMarksOf(stepper.state().list(), stepper.state().selected())
-            : std::vector<render::PendingMark>();
+    if (hidesLaterEvents() && m_cursor.event() <= request.view.last) {
+        request.view.last = m_cursor.event();
+        request.view.now = m_cursor.instant();
+    }
+    if (const auto& stepper = m_run.stepper(); showsChoices()) {
+        request.view.pending = !stepper.isListing() ? pendingMarksOf(stepper.state())
+                                                    : std::vector<render::PendingMark>();
     }
     if (m_mode.showsOverview()) {
         request.overview = overviewOptions();
+        request.overview->fillsHeight = true;
         request.onlyLanes =
             m_isAboveStrip && (m_viewport.keepsWholeRun() || m_run.selection().range());
         if (m_previewTrace) {

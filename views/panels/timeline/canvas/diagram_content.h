@@ -36,6 +36,15 @@ public:
     [[nodiscard]] bool isAboveStrip() const { return m_isAboveStrip; }
     void setAboveStrip(bool above) { m_isAboveStrip = above; }
 
+    [[nodiscard]] bool isPresented() const { return m_isPresented; }
+    void setPresented(bool presented) { m_isPresented = presented; }
+
+    /// Whether the user hides events that lie after the cursor, and there are such events.
+    [[nodiscard]] bool hidesLaterEvents() const;
+
+    /// Whether the diagram ends with the choices of manual stepping.
+    [[nodiscard]] bool showsChoices() const;
+
     /// The overview draws this trace in place of the current branch.
     void setPreview(trace::TracePtr trace,
                     std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
@@ -68,6 +77,7 @@ private:
     common::run::TraceScoped<render::Highlight> m_highlights{m_run};
     render::ClockKind m_clocks = render::ClockKind::None;
     bool m_isAboveStrip = false;
+    bool m_isPresented = false;
     trace::TracePtr m_previewTrace;
     std::shared_ptr<const explain::episodes::EpisodeLog> m_previewEpisodeLog;
 };

@@ -1,6 +1,5 @@
 #include "views/panels/timeline/canvas/input_handler.h"
 
-#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/keys.h"
 
 #include <QKeyEvent>
@@ -50,6 +49,8 @@ void InputHandler::mousePress(const QMouseEvent& event)
     const auto at = event.position();
     m_pressedAt = at;
     m_draggedTo = at;
+    m_press = common::run::ManualStepper::clickOf(event);
+    m_hasClickedChoice = false;
     const bool onRuler = at.y() < Viewport::rulerHeight - 10;
     const bool onCursor =
         std::abs(at.x() - m_navigator.cursorX()) < 5 && at.y() < Viewport::rulerHeight;
@@ -88,12 +89,15 @@ void InputHandler::hover(QPointF at)
 {
     const auto target = m_hitTester.subjectAt(at);
     const auto kind = target.kind;
-    if (kind == HitTarget::Kind::Choice && m_run.stepper().hasCurrentList()) {
-        m_run.stepper().select(target.count);
-    }
+    m_run.stepper().hover(choiceOf(target));
     m_widget.setCursor(m_isPicking                         ? Qt::CrossCursor
                            : kind == HitTarget::Kind::None ? Qt::ArrowCursor
                                                            : Qt::PointingHandCursor);
+}
+
+void InputHandler::leave()
+{
+    m_run.stepper().hover(std::nullopt);
 }
 
 void InputHandler::mouseRelease(const QMouseEvent& event)
@@ -118,7 +122,10 @@ void InputHandler::click(QPointF at)
     }
     const auto subject = m_hitTester.subjectAt(at);
     if (subject.kind == HitTarget::Kind::Choice) {
-        choose(subject);
+        m_hasClickedChoice = true;
+        if (const auto index = choiceOf(subject)) {
+            m_run.stepper().click(*index, m_press);
+        }
         return;
     }
     if (unfold(subject, at)) {
@@ -132,17 +139,16 @@ void InputHandler::click(QPointF at)
     }
 }
 
-/// Takes the clicked choice if it is still valid. The picture may show an earlier list of choices,
-/// whose indexes refer to other entries.
-void InputHandler::choose(const HitTarget& mark)
+/// Returns the entry that an item stands for, if that is still valid. The picture may show an
+/// earlier list of choices, whose indexes refer to other entries.
+std::optional<std::size_t> InputHandler::choiceOf(const HitTarget& target) const
 {
-    auto& stepper = m_run.stepper();
-    const auto& entries = stepper.entries();
-    if (m_pictures.current()->events == m_run.eventCount() && mark.count < entries.size()
-        && entries[mark.count].choice.message == mark.event
-        && entries[mark.count].choice.node == mark.node) {
-        stepper.choose(mark.count);
-    }
+    const auto& entries = m_run.stepper().entries();
+    const bool isValid = target.kind == HitTarget::Kind::Choice && m_run.stepper().hasCurrentList()
+        && m_pictures.current()->events == m_run.eventCount() && target.count < entries.size()
+        && entries[target.count].choice.message == target.event
+        && entries[target.count].choice.node == target.node;
+    return isValid ? std::optional<std::size_t>(target.count) : std::nullopt;
 }
 
 /// Opens folded time or a group of lanes. Returns whether the click was on either.
@@ -171,9 +177,11 @@ void InputHandler::mouseDoubleClick(const QMouseEvent& event)
         return;
     }
     const auto subject = m_hitTester.subjectAt(event.position());
-    // Treat a double click on a choice as a second, separate choice.
-    if (subject.kind == HitTarget::Kind::Choice) {
-        choose(subject);
+    // The first click has taken a choice, so something else may lie under the mouse by now.
+    if (m_hasClickedChoice || subject.kind == HitTarget::Kind::Choice) {
+        if (const auto index = choiceOf(subject)) {
+            m_run.stepper().click(*index, common::run::ManualStepper::clickOf(event));
+        }
         return;
     }
     if (subject.kind == HitTarget::Kind::Annotation) {

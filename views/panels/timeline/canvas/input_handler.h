@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/timeline/canvas/drag.h"
 #include "views/panels/timeline/canvas/event_selector.h"
 #include "views/panels/timeline/canvas/folding.h"
@@ -34,6 +35,7 @@ public:
     void mouseRelease(const QMouseEvent& event);
     void mouseDoubleClick(const QMouseEvent& event);
     void wheel(QWheelEvent& event);
+    void leave();
 
     /// Returns whether the key was handled.
     bool keyPress(const QKeyEvent& event);
@@ -59,7 +61,7 @@ private:
     void click(QPointF at);
     bool unfold(const render::HitTarget& target, QPointF at);
     void zoomInOn(const render::HitTarget& target, double x);
-    void choose(const render::HitTarget& mark);
+    [[nodiscard]] std::optional<std::size_t> choiceOf(const render::HitTarget& target) const;
     void toggleClients();
     bool selectionKey(const QKeyEvent& event);
     bool viewKey(int key);
@@ -78,6 +80,8 @@ private:
     DragMode m_drag = DragMode::None;
     QPointF m_pressedAt;
     QPointF m_draggedTo;
+    common::run::ManualStepper::Click m_press{};
+    bool m_hasClickedChoice = false; ///< true if the latest click was on a choice
     bool m_isPicking = false;
 };
 

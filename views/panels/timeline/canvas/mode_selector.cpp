@@ -1,6 +1,7 @@
 #include "views/panels/timeline/canvas/mode_selector.h"
 
 #include "engine/trace/capabilities.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/timeline/canvas/event_lookup.h"
 
 #include <utility>
@@ -84,6 +85,13 @@ bool ModeSelector::hasOverview() const
     const auto& state = about.card.state;
     return capabilities.seesTimes
         && (!capabilities.readsLines || (state && state->fieldWith(describe::Facet::Role)));
+}
+
+/// Manual stepping and folded time both mean that the user wants to see the messages.
+bool ModeSelector::zoomsOutToOverview() const
+{
+    return m_run.trace() && hasOverview() && !m_isLesson && !m_run.stepper().isActive()
+        && m_viewport.scale().folds.empty();
 }
 
 bool ModeSelector::opensOnOverview() const

@@ -50,6 +50,9 @@ public:
     /// Whether an overview of the run would show anything. Requires an open run.
     [[nodiscard]] bool hasOverview() const;
 
+    /// Whether zooming out beyond the whole run leads to the overview.
+    [[nodiscard]] bool zoomsOutToOverview() const;
+
     [[nodiscard]] bool opensOnOverview() const;
     /// Whether the interval has few enough events to give each its own label.
     [[nodiscard]] bool hasFewEvents(Instant first, Instant last) const;

@@ -72,13 +72,15 @@ void Navigator::zoom(double x, double factor)
 }
 
 /// Zooms the step axis. Zooming in lengthens the arrows. Zooming out beyond their normal length
-/// switches to the time axis.
+/// switches to the time axis, or to the overview if the whole run is already in view.
 void Navigator::zoomSteps(double x, double factor)
 {
     if (factor > 1 && !m_stepViewport.isZoomedIn()) {
         if (!m_viewport.showsAllSteps()) {
             m_mode.setSteps(false);
             moveTo(scale().zoomed(x, factor));
+        } else if (m_mode.zoomsOutToOverview()) {
+            showOverview();
         }
         return;
     }
@@ -90,6 +92,11 @@ void Navigator::zoomSteps(double x, double factor)
 /// switches to the overview.
 void Navigator::zoomTime(double x, double factor)
 {
+    if (factor > 1 && m_mode.zoomsOutToOverview()
+        && scale().nanosecondsPerPixel >= wholeRunScale().nanosecondsPerPixel) {
+        showOverview();
+        return;
+    }
     const auto zoomed = scale().zoomed(x, factor);
     m_mode.setOverview(factor > 1 && m_mode.needsOverview(zoomed.first, zoomed.last()));
     if (factor < 1 && m_mode.suitsSteps(zoomed.first, zoomed.last())) {

@@ -11,15 +11,12 @@ RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
 {
     return std::make_shared<RenderedTimeline>(RenderedTimeline{.scale = picture.scale,
                                                                .image = picture.image,
-                                                               .minimapScale = picture.minimapScale,
-                                                               .minimap = picture.minimap,
                                                                .lanes = picture.lanes,
                                                                .foldedGroups = picture.foldedGroups,
                                                                .isOverview = picture.isOverview,
                                                                .types = picture.types,
                                                                .maxScroll = picture.maxScroll,
-                                                               .events = picture.events,
-                                                               .kinds = picture.kinds});
+                                                               .events = picture.events});
 }
 
 } // namespace

@@ -43,8 +43,8 @@ void Menus::addMenus(const PanelSet& panels)
                          "shrink?", "follow?", "judge?",      "",         "fork",
                          "compare", "whatIf",  "experiment?", "breakIt?", "continueAsSimulation?"});
     addMenu(tr("F&aults"),
-            {"crash", "pauseNode", "", "partition", "slowLink", "rules", "heal", "repair", "",
-             "traffic?", "request", "line"});
+            {"crash", "pauseNode", "", "cutLink", "partition", "slowLink", "rules", "heal",
+             "repair", "", "traffic?", "request", "line"});
     QStringList view;
     view << panels.menuEntries(PanelCommand::Kind::Show);
     view << panels.menuEntries(PanelCommand::Kind::Navigate);

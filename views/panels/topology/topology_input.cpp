@@ -51,7 +51,7 @@ void Topology::mousePressEvent(QMouseEvent* event)
     if (isOnDivider(m_pressed)) {
         m_drag = DragMode::Divider;
     } else if (const auto choice = choiceOf(subject)) {
-        m_run.stepper().choose(*choice);
+        m_run.stepper().click(*choice, common::run::ManualStepper::clickOf(*event));
     } else if (subject.kind == HitTarget::Kind::Node && tool() == FaultTool::None) {
         m_drag = DragMode::OnCard;
         m_dragged = subject.node;
@@ -113,7 +113,7 @@ void Topology::hover(const HitTarget& subject)
     shown.event = subject.kind == HitTarget::Kind::Node ? EventId{} : subject.event;
     if (!(shown == *m_hovered)) {
         *m_hovered = shown;
-        m_run.stepper().select(choiceOf(subject));
+        m_run.stepper().hover(choiceOf(subject));
         refresh();
     }
 }
@@ -184,7 +184,7 @@ void Topology::mouseDoubleClickEvent(QMouseEvent* event)
     }
     // The first click may have removed a message or a wall, so what lies below must not react.
     if (const auto choice = choiceOf(subjectAt(event->position()))) {
-        m_run.stepper().select(*choice);
+        m_run.stepper().click(*choice, common::run::ManualStepper::clickOf(*event));
     } else if (isOnDivider(event->position())) {
         setNodesShare(0);
         emit nodesShareChanged();

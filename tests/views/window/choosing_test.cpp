@@ -101,28 +101,33 @@ protected:
     }
 };
 
-TEST_F(Choosing, HoveringPreviewsEachChoiceAndMovesNoRow)
+class Hovering : public Choosing, public testing::WithParamInterface<const char*>
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(Protocols, Hovering, testing::Values("raft", "two_phase_commit"),
+                         [](const auto& each) { return each.param; });
+
+TEST_P(Hovering, PreviewsEachChoiceAndMovesNoRow)
 {
     Dice dice(1);
-    for (const auto* cluster : {"raft nodes=5", "two_phase_commit clients=3"}) {
-        beginStepping(cluster);
-        for (int step = 0; step < 4 && !HasFailure(); ++step) {
-            const auto places = placesOfRows();
-            const auto events = run().eventCount();
-            for (auto* row : window().findChildren<ChoiceRow*>()) {
-                if (!row->isVisible() || dice.below(3) > 0) {
-                    continue;
-                }
-                hoverOver(*row, {20, 10});
-                ASSERT_EQ(stepper().state().selected(), row->index());
-                EXPECT_THAT(preview().accessibleName().toStdString(),
-                            testing::HasSubstr(stepper().state().previewOf(row->index())->outcome));
-                EXPECT_EQ(placesOfRows(), places);
+    beginStepping(GetParam() + std::string(" clients=3"));
+    for (int step = 0; step < 4 && !HasFailure(); ++step) {
+        const auto places = placesOfRows();
+        const auto events = run().eventCount();
+        for (auto* row : window().findChildren<ChoiceRow*>()) {
+            if (!row->isVisible() || dice.below(3) > 0) {
+                continue;
             }
-            EXPECT_EQ(run().eventCount(), events);
-            stepper().select(stepper().state().list().proposed);
-            press(Qt::Key_Return);
+            hoverOver(*row, {20, 10});
+            ASSERT_EQ(stepper().state().selected(), row->index());
+            EXPECT_THAT(preview().accessibleName().toStdString(),
+                        testing::HasSubstr(stepper().state().previewOf(row->index())->outcome));
+            EXPECT_EQ(placesOfRows(), places);
         }
+        EXPECT_EQ(run().eventCount(), events);
+        stepper().select(stepper().state().list().proposed);
+        press(Qt::Key_Return);
     }
 }
 

@@ -195,7 +195,7 @@ StepLabel labelOfStep(const trace::Trace& trace, EventId step, const StepContext
 {
     const bool isStaged = stagingOf(vocabulary) != Staging{};
     const auto* known = context.changes != nullptr ? context.changes->find(step) : nullptr;
-    const auto changes = known != nullptr ? std::span(known->log) : context.logChanges;
+    const auto changes = known != nullptr ? std::span(known->log) : std::span<const LogChange>();
     auto milestones = isStaged                  ? std::vector<Milestone>()
         : known != nullptr && known->milestones ? *known->milestones
                                                 : milestonesOf(trace, step, {});

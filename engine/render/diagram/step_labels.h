@@ -6,7 +6,6 @@
 #include "engine/trace/trace.h"
 
 #include <optional>
-#include <span>
 
 /// Names the main change of a step, for the step's box.
 namespace lightcone::render {
@@ -21,7 +20,6 @@ struct StepLabel
 /// What is known about a step besides its event.
 struct StepContext
 {
-    std::span<const LogChange> logChanges{};
     bool isBackground =
         false; ///< true under load, where only a new epoch or an unusual decision is named
     bool isLateReply = false; ///< true if a faint arrow says enough

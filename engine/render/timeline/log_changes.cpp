@@ -36,10 +36,4 @@ const StepChanges* LogChangeCache::find(EventId step) const
     return found != m_changes.end() ? &found->second : nullptr;
 }
 
-std::span<const LogChange> LogChangeCache::changesOf(EventId step) const
-{
-    const auto* changes = find(step);
-    return changes != nullptr ? changes->log : std::span<const LogChange>();
-}
-
 } // namespace lightcone::render

@@ -25,7 +25,6 @@ public:
 
     /// Returns nullptr if the step has not been read.
     [[nodiscard]] const StepChanges* find(EventId step) const;
-    [[nodiscard]] std::span<const LogChange> changesOf(EventId step) const;
 
 private:
     std::map<EventId, StepChanges> m_changes;

@@ -215,7 +215,7 @@ TEST_F(AccountOfFaults, AMonitorNamesWhomItDropsAndTheCut)
 {
     const RuledRun cut{"cluster replication\nrun 1s\ncut n1 n2\nrequest put x 1\nrun 2s\n"};
     const auto account = explainStep(cut.source(), cut.use("removesMember"));
-    EXPECT_THAT(account.title, testing::StartsWith("monitor removes n2 from "));
+    EXPECT_THAT(account.title, testing::StartsWith("monitor forms view 2 without n2"));
     EXPECT_THAT(shownText(account, Part::Summary), HasSubstr(" cut"));
     EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("members [n1, n2, n3] → [n1, n3]"));
 }

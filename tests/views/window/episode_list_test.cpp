@@ -94,6 +94,10 @@ TEST_F(WhatHappened, ListsTheDecisiveStepsAndAClickGoesToOne)
     ASSERT_NE(line, labels.end());
     QTest::mouseClick(*line, Qt::LeftButton);
     EXPECT_EQ(run().cursor().event(), run().episodeLog()->decisions.listed.back().event);
+    run().stepper().setHidesFuture(true);
+    run().selection().selectStep(EventId(run().cursor().event().value - 1));
+    EXPECT_TRUE(waitUntil([&] { return !list().decisionTexts().join(u' ').contains(u"x=7"); }));
+    EXPECT_FALSE(list().decisionTexts().isEmpty());
 }
 
 TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)

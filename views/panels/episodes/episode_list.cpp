@@ -6,6 +6,7 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/episodes/cost_worker.h"
@@ -54,6 +55,30 @@ bool hasLine(const explain::incidents::RunOutline::Entry& entry, EventId episode
     return incident != nullptr && std::ranges::any_of(incident->lines, [&](const auto& line) {
                return line.episode.event == episode;
            });
+}
+
+/// Removes from the entries what a user cannot know yet at the event `last`, whose time is `at`.
+void removeFuture(std::vector<explain::incidents::RunOutline::Entry>& entries, EventId last,
+                  Instant at)
+{
+    using explain::episodes::Episode;
+    const auto isAhead = [&](const Episode& each) {
+        const bool endsLater =
+            each.to > at || (!each.evidence.empty() && each.evidence.back() > last);
+        return each.event > last
+            || (each.kind != explain::episodes::EpisodeKind::Fault && endsLater);
+    };
+    std::erase_if(entries, [&](const explain::incidents::RunOutline::Entry& entry) {
+        const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
+        return incident != nullptr ? incident->event > last || incident->coversUntil > at
+                                   : isAhead(std::get<Episode>(entry));
+    });
+    for (auto& entry : entries) {
+        if (auto* episode = std::get_if<Episode>(&entry)) {
+            std::erase_if(episode->consequences, isAhead);
+            std::erase_if(episode->shared, isAhead);
+        }
+    }
 }
 
 void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& entry,
@@ -138,6 +163,8 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
         m_followsEnd = true;
         refresh();
     });
+    connect(&run.stepper(), &common::run::ManualStepper::hidesFutureChanged, this,
+            &EpisodeList::invalidate);
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &EpisodeList::invalidate);
     refresh();
 }
@@ -404,7 +431,12 @@ void EpisodeList::refresh()
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::RunOutline::Entry>());
-    const auto last = trace::newestEvent;
+    const bool hidesFuture = m_run.stepper().hidesFuture() && !m_run.cursor().followsEnd()
+        && m_run.cursor().event().value < m_run.eventCount();
+    const auto last = hidesFuture ? m_run.cursor().event() : trace::newestEvent;
+    if (hidesFuture) {
+        removeFuture(m_shown->entries, last, m_run.timeOf(last));
+    }
     const auto& all = m_shown->entries;
     while (m_rows.size() > all.size()) {
         for (auto* widget : std::initializer_list<QWidget*>{m_rows.back(), m_gaps.back()}) {
@@ -431,7 +463,7 @@ void EpisodeList::refresh()
                                                    : tr("Reading the run…"));
     m_empty->setVisible(all.empty() && m_gaps.front()->lines().empty());
     markCurrent();
-    showCurrentStatus(story.get(), vocabulary);
+    showCurrentStatus(hidesFuture ? nullptr : story.get(), vocabulary);
 }
 
 void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog,

@@ -312,7 +312,7 @@ bool Player::Page::handleStageInput(std::string_view verb, const Arguments& argu
         choices.drag.reset();
         const auto sides = stage.splitAlong(arguments.point(0), arguments.point(2));
         if (!std::exchange(m_draggedTo, {}) && sides) {
-            act({render::partitionLine(session->runInfo(), *sides)});
+            act(render::wallLines(session->runInfo(), *session->state(), *sides));
         }
     } else {
         return false;

@@ -42,8 +42,10 @@ bool DetailsRevealer::eventFilter(QObject* watched, QEvent* event)
             nodes != nullptr && type == QEvent::MouseButtonRelease) {
             const auto at = static_cast<QMouseEvent*>(event)->position();
             const auto hit = nodes->drawing().hitTest({at.x(), at.y()}, 5);
-            // A click on the already selected node counts as a new selection.
-            node = hit.kind == render::HitTarget::Kind::Node ? NodeId() : node;
+            // A click on the already selected node counts as a new selection, unless it uses a
+            // tool.
+            const bool hasTool = nodes->toolbar().tool() != panels::topology::FaultTool::None;
+            node = hit.kind == render::HitTarget::Kind::Node && !hasTool ? NodeId() : node;
         }
         QTimer::singleShot(0, this,
                            [this, node, at = m_cursor.event()] { revealIfChanged(node, at); });

@@ -175,7 +175,10 @@ bool OverviewFrame::tryDrawLabel(Point at, const std::string& text, ColorRole co
 void OverviewFrame::drawRowTitle(double y, const std::string& text, ColorRole color, Typeface face,
                                  const HitTarget& target)
 {
-    drawing.add(fitText(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8), target);
+    if (hasRowTitles) {
+        drawing.add(fitText(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8),
+                    target);
+    }
 }
 
 std::string namesInRow(const trace::RunInfo& about, const std::vector<NodeId>& nodes)

@@ -28,6 +28,17 @@ struct LabelledSpan
     std::string text{};
 };
 
+/// A decisive step on its node's lane.
+struct DecisionMark
+{
+    NodeId node{};
+    EventId event{};
+    Instant at{};
+    node::Decision decision = node::Decision::Usual;
+    std::string label{}; ///< may be empty
+    std::string tip{};
+};
+
 struct OverviewOptions
 {
     std::vector<OutageSpan> outages{};
@@ -47,6 +58,7 @@ struct OverviewOptions
     std::vector<LabelledSpan> stalls{}; ///< in order of time, without overlaps and without nodes
     std::vector<Instant> slow{}; ///< the instants of slow responses
     std::vector<Instant> stale{};
+    std::vector<DecisionMark> decisions{};
 };
 
 /// The time range that an overview shows, and its size.

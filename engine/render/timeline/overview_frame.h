@@ -38,6 +38,7 @@ struct OverviewFrame
     Drawing drawing{};
     LabelSpace labels{};
     std::vector<std::string> tips{};
+    bool hasRowTitles = true;
 
     static constexpr double fontSize = 11;
     static constexpr double shortestBar = 3;

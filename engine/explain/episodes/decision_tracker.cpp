@@ -29,7 +29,9 @@ render::BoundTemplate remarkOnLostMajority(const trace::Trace& trace,
                                            const trace::StateSource& states, EventId step)
 {
     const auto& about = trace.about();
-    if (!about.card.state || !about.card.state->fieldWith(describe::Facet::Quorum)) {
+    // With ballots, it takes a quorum to choose a value, and that is a fact of its own.
+    if (!about.card.state || !about.card.state->fieldWith(describe::Facet::Quorum)
+        || render::ballotsCardOf(about) != nullptr) {
         return {};
     }
     std::vector<render::LogChange> changes;

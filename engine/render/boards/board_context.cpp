@@ -242,7 +242,11 @@ NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, 
         const auto& node = *rows.nodes[i];
         const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         auto role = roleText(node);
-        const bool isOrdinary = role.color == ColorRole::Muted && node.life == Life::Up
+        // A fixed role would blink as its node becomes busy and idle.
+        const auto member = std::ranges::find(about.members, node.id, &node::Member::id);
+        const bool isFixed = member != about.members.end() && role.color == ColorRole::Busy
+            && role.text == vocabulary.displayName(member->role);
+        const bool isOrdinary = (role.color == ColorRole::Muted || isFixed) && node.life == Life::Up
             && !std::ranges::contains(options.silentNodes, node.id);
         if (isOrdinary && !isInLesson()) {
             role.text.clear();

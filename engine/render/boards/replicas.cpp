@@ -18,7 +18,7 @@ namespace {
 
 constexpr double minReplicaPitch = 56;
 constexpr double readableReplicaPitch = 78;
-constexpr double minKeyPitch = 54;
+constexpr double minKeyPitch = 42;
 constexpr double replicaHead = 42;
 constexpr double replicaFoot = 34;
 constexpr double replicaRemark = 13;
@@ -145,8 +145,15 @@ private:
         return {x, m_rows.y(row) + std::floor((m_rows.height - height) / 2), m_pitch - 5, height};
     }
 
-    void drawKeyColumn(const ReplicaKey& key, double x)
+    void drawKeyColumn(ReplicaKey key, double x)
     {
+        // Versions only matter where they explain a difference.
+        auto values = key.values | std::views::join;
+        if (std::ranges::all_of(values, [](const ReplicaValue& value) {
+                return value.state == ReplicaValue::State::Current;
+            })) {
+            std::ranges::for_each(values, [](ReplicaValue& value) { value.remark.clear(); });
+        }
         const double width = m_pitch * static_cast<double>(key.lines) - 5;
         m_context.drawText({{x + width / 2, m_rows.top - 7},
                             key.key,

@@ -96,6 +96,9 @@ TEST_F(Finding, WordsFindWhatAQueryFinds)
     const auto first = matchesOf("x=1");
     EXPECT_THAT(first, testing::IsSupersetOf(matchesOf("kind == request and time < 700ms")));
     EXPECT_LT((*run().trace())[first.back()].at, Instant(std::chrono::milliseconds(700)));
+    const auto commit = matchesOf("applies == commits and time > 600ms and time < 700ms");
+    ASSERT_EQ(commit.size(), 1U);
+    EXPECT_THAT(first, testing::Contains(commit.front())) << "the step's box shows the entry";
     EXPECT_EQ(matchesOf("Vote"), matchesOf("msg is Vote"));
     EXPECT_FALSE(common::run::searchQueryOf("kind == dorp", run()).has_value());
 }

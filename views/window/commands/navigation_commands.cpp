@@ -4,6 +4,7 @@
 #include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/notice_bar.h"
@@ -83,6 +84,7 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, ActionRegist
             m_shared.playback.pause();
         }
         m_shared.playback.goTo(event);
+        m_panels.timeline().canvas().showMessages();
     });
     auto* copy = m_actions.add("copyExplanation", tr("Copy the explanation as text"),
                                {Qt::CTRL | Qt::ALT | Qt::Key_C}, [this] { copyExplanation(); });

@@ -1,7 +1,8 @@
 #include "views/common/run/queries/search_query.h"
 
 #include "engine/render/algorithm/rule_template.h"
-#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/algorithm/step_facts.h"
+#include "engine/render/diagram/step_labels.h"
 #include "engine/render/drawing/label.h"
 #include "engine/trace/event_text.h"
 #include "views/common/run/event_formatter.h"
@@ -23,8 +24,8 @@ Result<Query> parseEventQuery(const QString& typed, const RunView& run)
                                                               analysis::query::Scope::Events));
 }
 
-/// Returns the texts that the diagram and the list of events show for an event.
-QString shownTextOf(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
+/// Returns the texts that an arrow and a row of the list of events show for an event.
+QString rowTextOf(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
 {
     const auto& event = trace[id];
     const auto& about = trace.about();
@@ -51,6 +52,71 @@ QString shownTextOf(const trace::Trace& trace, EventId id, const render::Vocabul
     }
     return q(text) + EventFormatter::kindName(event.kind);
 }
+
+/// Tests events for words. Each copy has its own cache, and so can run on its own thread.
+class WordMatcher
+{
+public:
+    WordMatcher(QStringList words, const RunView& run)
+        : m_words(std::move(words))
+        , m_vocabulary(run.vocabulary())
+        , m_trace(run.trace())
+        , m_states(run.states())
+    {
+    }
+
+    bool operator()(const trace::Trace& trace, EventId id)
+    {
+        auto text = rowTextOf(trace, id, m_vocabulary);
+        if (trace::isStep(trace[id])) {
+            text += q(stepTextOf(trace, id));
+        }
+        return std::ranges::all_of(
+            m_words, [&text](const QString& word) { return containsWord(text, word); });
+    }
+
+private:
+    /// Returns the text of the step's box, and its title if the step is decisive.
+    std::string stepTextOf(const trace::Trace& trace, EventId step)
+    {
+        if (step > m_readUpTo) {
+            readDecisiveSteps(trace, step);
+        }
+        std::string text;
+        for (const auto& part :
+             render::labelOfStep(trace, step, {.changes = &m_changes}, m_vocabulary).texts) {
+            text += '\n' + part.text;
+        }
+        const std::span facts(
+            std::ranges::equal_range(m_facts, step, {}, &render::StepFact::event));
+        return facts.empty()
+            ? text
+            : text + '\n' + render::titleOfFacts(trace, nullptr, facts, m_vocabulary);
+    }
+
+    /// Reads the states around the next decisive steps in one pass. The values in other boxes are
+    /// those of the step's message.
+    void readDecisiveSteps(const trace::Trace& trace, EventId first)
+    {
+        constexpr std::uint64_t eventsPerPass = 2048;
+        m_readUpTo = EventId(std::min(first.value + eventsPerPass, trace.size()));
+        m_facts = render::decisiveRulesBetween(trace, first, m_readUpTo, node::Decision::Usual);
+        m_changes = {};
+        if (m_states && &trace == m_trace.get()) {
+            std::vector<EventId> steps(m_facts.size());
+            std::ranges::transform(m_facts, steps.begin(), &render::StepFact::event);
+            m_changes.read(trace, *m_states, steps);
+        }
+    }
+
+    QStringList m_words;
+    render::Vocabulary m_vocabulary;
+    trace::TracePtr m_trace; ///< the trace to which the states belong
+    std::shared_ptr<const trace::StateSource> m_states;
+    EventId m_readUpTo;
+    std::vector<render::StepFact> m_facts;
+    render::LogChangeCache m_changes;
+};
 
 } // namespace
 
@@ -85,14 +151,8 @@ Result<Query> searchQueryOf(const QString& typed, const RunView& run)
     }
     static const QRegularExpression separators(QStringLiteral(R"([\s,:"“”→←·，：]+)"),
                                                QRegularExpression::UseUnicodePropertiesOption);
-    return Query::ofPredicate(
-        typed.toStdString(),
-        [words = typed.split(separators, Qt::SkipEmptyParts),
-         vocabulary = run.vocabulary()](const trace::Trace& trace, EventId id) {
-            const auto text = shownTextOf(trace, id, vocabulary);
-            return std::ranges::all_of(
-                words, [&text](const QString& word) { return containsWord(text, word); });
-        });
+    return Query::ofPredicate(typed.toStdString(),
+                              WordMatcher(typed.split(separators, Qt::SkipEmptyParts), run));
 }
 
 } // namespace lightcone::common::run

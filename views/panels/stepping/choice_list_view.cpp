@@ -6,7 +6,6 @@
 #include "views/panels/stepping/choice_sheet.h"
 
 #include <QBoxLayout>
-#include <QGridLayout>
 #include <QLabel>
 #include <QScrollBar>
 #include <QTimer>
@@ -46,10 +45,13 @@ public:
         setAccessibleName(title);
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         setText(title);
-        m_wholeWidth = QFontMetrics(own).horizontalAdvance(title) + 2;
+        m_wholeWidth = QFontMetrics(own).horizontalAdvance(title) + Space::tight;
     }
 
-    [[nodiscard]] int wholeWidth() const { return m_wholeWidth; }
+    [[nodiscard]] QSize sizeHint() const override
+    {
+        return {m_wholeWidth, QLabel::sizeHint().height()};
+    }
 
 protected:
     void resizeEvent(QResizeEvent* /*event*/) override
@@ -192,15 +194,18 @@ void ChoiceListView::revealSelection()
     }
 }
 
-/// Returns the listed entries, without those that wait behind *Show more*.
+/// Returns the listed entries, without those that wait behind *Show more*. A presentation has its
+/// requests in a menu, unless a puzzle allows only a few.
 std::vector<std::size_t> ChoiceListView::entriesToShow() const
 {
     const auto& state = m_stepper.state();
     std::vector<std::size_t> counts(state.list().groups.size());
     std::vector<std::size_t> shown;
     for (const auto index : state.listedEntries()) {
-        if (++counts[state.list().entries[index].group] <= m_maxRowsOfGroup
-            || index == m_keptInView) {
+        const auto& entry = state.list().entries[index];
+        const bool isInMenu = m_isPresented && !state.list().allowed
+            && entry.choice.kind == session::Choice::Kind::Request;
+        if ((++counts[entry.group] <= m_maxRowsOfGroup && !isInMenu) || index == m_keptInView) {
             shown.push_back(index);
         }
     }
@@ -226,6 +231,9 @@ void ChoiceListView::rebuild()
         addGroup(group, {rest.begin(), end});
         rest = {end, rest.end()};
     }
+    if (m_isPresented) {
+        addFoldedGroups();
+    }
     if (list.entries.empty() && m_stepper.hasCurrentList()) {
         auto* nothing = new QLabel(tr("No message is in flight and no timer is set."));
         nothing->setProperty("kind", "muted");
@@ -250,8 +258,11 @@ void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> en
 {
     const auto& state = m_stepper.state();
     const auto& shown = state.list().groups[group];
-    if (shown.hasChips() || (m_isPresented && shown.kind == GroupKind::Requests)) {
-        addChips(shown, entries, makeLinks(group, entries.size()));
+    if (m_isPresented && entries.empty()) {
+        return;
+    }
+    if (shown.hasChips()) {
+        addChips(group, entries);
     } else {
         if (!m_isPresented && !shown.title.empty()) {
             addHeading(shown, makeLinks(group, entries.size()));
@@ -265,7 +276,8 @@ void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> en
     const auto listed = std::ranges::count(state.listedEntries(), group, [&](std::size_t index) {
         return state.list().entries[index].group;
     });
-    if (const auto rest = listed - std::ssize(entries); rest > 0) {
+    if (const auto rest = listed - std::ssize(entries);
+        rest > 0 && entries.size() >= m_maxRowsOfGroup) {
         auto* more =
             makeChoiceLink(tr("Show %n more", nullptr, static_cast<int>(rest)), {}, m_sheet);
         connect(more, &QToolButton::clicked, this, [this] {
@@ -298,8 +310,8 @@ std::vector<QToolButton*> ChoiceListView::makeLinks(std::size_t group, std::size
             });
         }
     } else if (shown.kind == GroupKind::Requests && !state.list().allowed) {
-        add(m_isPresented ? tr("Other") : tr("Other requests"),
-            tr("All requests and receivers (R)"), [this] { showAllRequests(); });
+        add(tr("Other requests"), tr("All requests and receivers (R)"),
+            [this] { showAllRequests(); });
     } else if (shown.dropLines.size() > 1) {
         if (!shown.deliverLines.empty()) {
             add(tr("Deliver all"), tr("Delivers the messages of this group (Shift+Enter)"),
@@ -322,12 +334,12 @@ void ChoiceListView::addHeading(const session::ChoiceGroup& group,
 {
     auto* heading = new QWidget(m_sheet);
     auto* row = new QHBoxLayout(heading);
-    const int top = m_lines->count() > 0 && !m_isPresented ? Space::small : 0;
+    const int top = m_lines->count() > 0 ? Space::small : 0;
     row->setContentsMargins(Space::small, top, Space::tight, 2);
     row->setSpacing(Space::small);
     auto* title = new GroupTitle(m_theme, group, m_isPresented);
     // In a narrow list, the title gets a line of its own.
-    if (links.size() > 1 && title->wholeWidth() + widthOfLinks(links) > usableWidth()) {
+    if (links.size() > 1 && title->sizeHint().width() + widthOfLinks(links) > usableWidth()) {
         title->setContentsMargins(Space::small, top, 0, 0);
         row->setContentsMargins(Space::small, 0, 0, 2);
         row->setAlignment(Qt::AlignLeft);
@@ -341,57 +353,64 @@ void ChoiceListView::addHeading(const session::ChoiceGroup& group,
     m_lines->addWidget(heading);
 }
 
-/// Adds the entries as chips of equal width, which wrap if they do not fit into one line. The title
-/// stands before the chips if they all fit beside it, and else above them.
-void ChoiceListView::addChips(const session::ChoiceGroup& group,
-                              std::span<const std::size_t> entries,
-                              const std::vector<QToolButton*>& links)
+/// Adds a line of the list in which the widgets wrap as words do.
+void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widgets)
+{
+    auto* rows = new QVBoxLayout(&line);
+    const bool isSetOff = !m_isPresented && m_lines->count() > 0;
+    rows->setContentsMargins(Space::small, isSetOff ? Space::small : 2, Space::tight, 1);
+    rows->setSpacing(Space::tight);
+    QHBoxLayout* row = nullptr;
+    int room = 0;
+    for (auto* widget : widgets) {
+        const int needed = std::min(widget->sizeHint().width(), std::max(usableWidth(), 1));
+        if (row == nullptr || needed > room) {
+            row = new QHBoxLayout;
+            row->setSpacing(Space::tight);
+            row->addStretch(1);
+            rows->addLayout(row);
+            room = usableWidth();
+        }
+        widget->setFixedWidth(needed);
+        widget->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+        row->insertWidget(row->count() - 1, widget);
+        room -= needed + Space::tight;
+    }
+    m_lines->addWidget(&line);
+}
+
+void ChoiceListView::addChips(std::size_t group, std::span<const std::size_t> entries)
 {
     auto* line = new QWidget(m_sheet);
-    auto* parts = new QHBoxLayout(line);
-    parts->setContentsMargins(Space::small, 2, Space::tight, 2);
-    parts->setSpacing(Space::small);
-    std::vector<ChoiceRow*> chips;
-    int widest = 1;
+    std::vector<QWidget*> widgets{
+        new GroupTitle(m_theme, m_stepper.state().list().groups[group], m_isPresented)};
     for (const auto index : entries) {
-        chips.push_back(makeRow(index, true, line));
-        widest = std::max(widest, chips.back()->sizeHint().width() + Space::tight);
+        m_shown.push_back({makeRow(index, true, line), line});
+        widgets.push_back(m_shown.back().row);
     }
-    const int count = static_cast<int>(chips.size());
-    auto title = std::make_unique<GroupTitle>(m_theme, group, m_isPresented);
-    const bool isInline = count == 0
-        || title->wholeWidth() + Space::small + count * widest + widthOfLinks(links)
-            <= usableWidth();
-    if (isInline) {
-        title->setFixedWidth(title->wholeWidth());
-        title->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-        parts->addWidget(title.release());
-        if (!m_isPresented && m_lines->count() > 0) {
-            parts->setContentsMargins(Space::small, Space::small, Space::tight, 0);
-        }
-    } else {
-        addHeading(group, links);
-    }
-    auto* grid = new QGridLayout;
-    grid->setSpacing(Space::tight);
-    parts->addLayout(grid, isInline ? 0 : 1);
-    const int columns = std::clamp(usableWidth() / widest, 1, std::max(count, 1));
-    for (int i = 0; auto* chip : chips) {
-        grid->addWidget(chip, i / columns, i % columns);
-        if (isInline) {
-            chip->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-            chip->setFixedWidth(widest - Space::tight);
-        }
-        grid->setColumnStretch(i++ % columns, 1);
-        m_shown.push_back({chip, line});
-    }
-    if (isInline) {
-        parts->addStretch(1);
-        for (auto* link : links) {
-            parts->addWidget(link);
+    std::ranges::copy(makeLinks(group, entries.size()), std::back_inserter(widgets));
+    addWrapped(*line, widgets);
+}
+
+/// Adds the last line of a presentation, with a link for each group that has no line of its own.
+void ChoiceListView::addFoldedGroups()
+{
+    const auto& list = m_stepper.state().list();
+    std::vector<QWidget*> links;
+    for (std::size_t group = 0; group < list.groups.size(); ++group) {
+        const auto kind = list.groups[group].kind;
+        const bool hasLine = std::ranges::contains(
+            m_builtEntries, group, [&](std::size_t index) { return list.entries[index].group; });
+        if (kind == GroupKind::Requests || (kind == GroupKind::RoutineTimers && !hasLine)) {
+            for (auto* link : makeLinks(group, 0)) {
+                link->setText(escapeMnemonics(q(list.groups[group].title)) + u'…');
+                links.push_back(link);
+            }
         }
     }
-    m_lines->addWidget(line);
+    if (!links.empty()) {
+        addWrapped(*new QWidget(m_sheet), links);
+    }
 }
 
 ChoiceRow* ChoiceListView::makeRow(std::size_t index, bool isChip, QWidget* parent)

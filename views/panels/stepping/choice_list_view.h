@@ -58,8 +58,9 @@ private:
     void addGroup(std::size_t group, std::span<const std::size_t> entries);
     [[nodiscard]] std::vector<QToolButton*> makeLinks(std::size_t group, std::size_t shownCount);
     void addHeading(const session::ChoiceGroup& group, const std::vector<QToolButton*>& links);
-    void addChips(const session::ChoiceGroup& group, std::span<const std::size_t> entries,
-                  const std::vector<QToolButton*>& links);
+    void addWrapped(QWidget& line, const std::vector<QWidget*>& widgets);
+    void addChips(std::size_t group, std::span<const std::size_t> entries);
+    void addFoldedGroups();
     [[nodiscard]] ChoiceRow* makeRow(std::size_t index, bool isChip, QWidget* parent);
     [[nodiscard]] int usableWidth() const;
 

@@ -85,18 +85,27 @@ void ChoiceRow::placeButtons()
 
 QFont ChoiceRow::fontOf(Typeface face) const
 {
-    return m_theme.font(face, m_style.isPresented ? FontSize::large : FontSize::body);
+    return m_theme.font(face, m_style.isPresented && !isChip() ? FontSize::large : FontSize::body);
+}
+
+/// A sentence that does not fit would lose its end, which names the nodes.
+bool ChoiceRow::showsSentence() const
+{
+    const int needed =
+        QFontMetrics(fontOf(Typeface::UiBold)).horizontalAdvance(q(m_entry.sentence));
+    return m_style.isPresented && !isChip() && !m_entry.isBundle
+        && textIndent() + needed + Space::tight <= width();
 }
 
 std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
 {
     const auto plain = fontOf(Typeface::Ui);
-    const bool isSentence = m_style.isPresented && !isChip();
+    const bool isSentence = showsSentence();
     std::vector<TextPart> parts;
     if (m_entry.number > 0 && isChip()) {
         parts.push_back({QString::number(m_entry.number), plain, ColorRole::Faint});
     }
-    parts.push_back({q(isSentence && !m_entry.isBundle ? m_entry.sentence : m_entry.head),
+    parts.push_back({q(isSentence ? m_entry.sentence : m_entry.head),
                      m_isSelected && !isChip() ? fontOf(Typeface::UiBold) : plain,
                      m_violates                   ? ColorRole::Bad
                          : m_entry.remark.empty() ? ColorRole::Text
@@ -104,7 +113,10 @@ std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
     if (m_violates && !isChip()) {
         parts.push_back({tr("violation"), plain, ColorRole::Bad});
     }
-    if (const auto& detail = isSentence ? m_entry.remark : m_entry.detail; !detail.empty()) {
+    // A presentation has no headings, so a row says what its heading would.
+    const auto& label =
+        m_style.isPresented && m_entry.isSingleMessage() ? m_entry.label : m_entry.detail;
+    if (const auto& detail = isSentence ? m_entry.remark : label; !detail.empty()) {
         parts.push_back({q(detail), plain, isSentence ? ColorRole::Muted : m_entry.color});
     }
     return parts;
@@ -116,7 +128,7 @@ QSize ChoiceRow::sizeHint() const
     for (const auto& part : textParts()) {
         width += QFontMetrics(part.font).horizontalAdvance(part.text) + chipPadding;
     }
-    const int padding = m_style.isPresented ? Space::small - 1 : Space::medium - 1;
+    const int padding = m_style.isPresented ? Space::small - 1 : Space::small + 1;
     return {width, QFontMetrics(fontOf(Typeface::Ui)).height() + padding};
 }
 
@@ -135,10 +147,8 @@ void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(rect().adjusted(Space::small, 0, 0, 0), Qt::AlignVCenter,
                          QString::number(m_entry.number));
     }
-    // A chip that is wider than its text centres the text.
-    const int left =
-        isChip() ? chipPadding + 1 + std::max(0, width() - sizeHint().width()) / 2 : textIndent();
-    auto room = rect().adjusted(left, 0, -Space::tight, 0);
+    auto room = rect().adjusted(isChip() ? chipPadding + 1 : textIndent(), 0, -Space::tight, 0);
+    const auto elision = showsSentence() ? Qt::ElideMiddle : Qt::ElideRight;
     if (m_buttons != nullptr && !m_buttons->isHidden()) {
         room.setRight(m_buttons->x() - Space::tight);
     }
@@ -147,7 +157,7 @@ void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
         painter.setFont(part.font);
         painter.setPen(m_theme.colorOf(part.color));
         painter.drawText(room, Qt::AlignVCenter | Qt::TextSingleLine,
-                         metrics.elidedText(part.text, Qt::ElideRight, room.width()));
+                         metrics.elidedText(part.text, elision, room.width()));
         room.setLeft(room.left() + metrics.horizontalAdvance(part.text)
                      + (isChip() ? chipPadding : Space::small + 2));
     }

@@ -111,6 +111,8 @@ void SteppingView::setPresented(bool presented)
 {
     if (std::exchange(m_isPresented, presented) != presented) {
         m_heading->setVisible(!presented);
+        const int side = presented ? 2 : Space::small;
+        layout()->setContentsMargins(side, presented ? 0 : Space::tight, side, Space::tight);
         m_list->setPresented(presented);
         fitTextsToHeight();
     }
@@ -128,10 +130,10 @@ void SteppingView::fitTextsToHeight()
     const bool isTall = height() >= tallPanel;
     const int line = m_preview->lineHeight(FontSize::body);
     m_titleLines = isTall ? 3 : 2;
-    m_lastStep->setFixedHeight(m_titleLines * m_lastStep->lineHeight(FontSize::large) + line + 2);
+    m_lastStep->setFixedHeight((m_titleLines + 1) * line + 2);
     const int padding = m_isPresented ? 1 : Space::tight + 2;
     m_preview->setContentsMargins(Space::small, padding, Space::small, padding);
-    m_preview->setFixedHeight((m_isPresented ? 1 : isTall ? 6 : 3) * line + 2 * padding);
+    m_preview->setFixedHeight((m_isPresented ? 1 : isTall ? 5 : 3) * line + 2 * padding);
     m_preview->setStyleSheet(
         m_isPresented ? QString()
                       : QStringLiteral("#preview { background: %1; border-radius: 6px; }")
@@ -165,7 +167,7 @@ void SteppingView::refreshLastStep()
     const auto& step = m_run.stepper().state().moment()->lastStep;
     FixedText::Paragraph title{step.title.empty() ? tr("Nothing has happened yet") : q(step.title),
                                ColorRole::Text, Typeface::UiBold, FontSize::large};
-    if (m_lastStep->lineCountOf(title) > m_titleLines) {
+    if (m_lastStep->lineCountOf(title) >= m_titleLines) {
         title.size = FontSize::body;
     }
     title.maxLines = m_titleLines;
@@ -195,8 +197,12 @@ void SteppingView::refreshPreview()
         for (const auto& text : preview->violations) {
             paragraphs.push_back({q(text), ColorRole::Bad, Typeface::UiBold});
         }
-        paragraphs.push_back(
-            {q(preview->outcome), m_isPresented ? ColorRole::Calm : ColorRole::Text});
+        FixedText::Paragraph outcome{q(preview->outcome),
+                                     m_isPresented ? ColorRole::Calm : ColorRole::Text};
+        if (m_isPresented && m_preview->lineCountOf(outcome) > 1) {
+            outcome.size = FontSize::small;
+        }
+        paragraphs.push_back(std::move(outcome));
         for (const auto& text : preview->details) {
             paragraphs.push_back({q(text), ColorRole::Muted, Typeface::Ui, FontSize::small});
         }

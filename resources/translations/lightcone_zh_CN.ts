@@ -8926,9 +8926,5 @@ The partition replaces earlier cuts.</source>
         <source>Loses the messages of this group (Shift+D)</source>
         <translation>丢弃这一组消息 (Shift+D)</translation>
     </message>
-    <message>
-        <source>Other</source>
-        <translation>其他</translation>
-    </message>
 </context>
 </TS>

@@ -230,7 +230,7 @@ void InputHandler::wheel(QWheelEvent& event)
     } else if (std::abs(angle.x()) > std::abs(angle.y())) {
         m_navigator.pan(-angle.x() / 2.0);
     } else {
-        m_navigator.zoom(event.position().x(), std::pow(1.0015, -angle.y()));
+        m_navigator.zoom(event.position().x(), std::pow(1.0025, -angle.y()));
     }
     event.accept();
 }

@@ -127,6 +127,21 @@ TEST_F(Presenting, AFreeRunKeepsItsBarAndItsToolsAndEscFirstReleasesATool)
     EXPECT_TRUE(waitUntil([this] { return bool(lastEventOf(trace::Kind::Crash)); }));
 }
 
+TEST_F(Presenting, TheFieldsForFindAndForARequestAppearOnDemand)
+{
+    testing_support::perform(run(), "cluster raft nodes=3\nrun 500ms");
+    togglePresentation();
+    for (const auto* command : {"filter", "request"}) {
+        pressKeyOf(command);
+        const auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
+        ASSERT_NE(field, nullptr) << command;
+        EXPECT_TRUE(waitUntil([&] { return !field->visibleRegion().isEmpty(); })) << command;
+        press(Qt::Key_Escape);
+        EXPECT_FALSE(field->isVisible()) << command;
+        EXPECT_TRUE(window().isPresenting());
+    }
+}
+
 TEST_F(Presenting, APuzzleHasItsTextBesideTheClusterAndTheWholeWidthForItsDiagram)
 {
     window().open(q(lessons::pathOfPuzzle("two_leaders")));

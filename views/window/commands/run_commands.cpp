@@ -16,6 +16,7 @@
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/program_panels.h"
 #include "views/window/parts/request_field.h"
+#include "views/window/stage/run_status.h"
 
 #include <QMessageBox>
 
@@ -87,7 +88,7 @@ void RunCommands::addSearches()
 void RunCommands::addRequests()
 {
     m_actions.add("request", tr("Enter a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
-        if (!m_panels.requestField().parentWidget()->isVisible()) {
+        if (!m_panels.status().isVisible() && !m_panels.stage().isPresenting()) {
             m_panels.stage().reveal(PanelId::Episodes);
         }
         m_panels.requestField().showAndFocus();

@@ -18,6 +18,8 @@
 #include "views/window/stage/run_status.h"
 #include "views/window/stage/selection_breadcrumb.h"
 
+#include <QBoxLayout>
+
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -140,6 +142,21 @@ void PanelSet::buildControls()
     auto* transport = new RunControls(m_shared, m_actions, window);
     m_stage.setBarEnds(*transport, *new RunClock(m_shared, window));
     m_stage.setPresentationBar(*new PresentationBar(m_shared, m_actions, &m_stage));
+
+    // A presentation has neither the column nor the tab rows, so it shows their fields on demand.
+    connect(m_actions["filter"], &QAction::triggered, this, [this] {
+        m_stage.setFinding(true);
+        m_filter->focusField();
+    });
+    connect(m_filter, &FilterBar::dismissed, this, [this] { m_stage.setFinding(false); });
+    auto* column = static_cast<QBoxLayout*>(m_status->parentWidget()->layout());
+    connect(&m_stage, &Stage::arranged, this, [this, column] {
+        auto& rows = m_stage.isPresenting() ? m_stage.banners() : *column;
+        if (rows.indexOf(m_requestField) < 0) {
+            rows.insertWidget(rows.indexOf(m_status), m_requestField);
+            m_requestField->hide();
+        }
+    });
 }
 
 void PanelSet::connectTo(WindowCommands& commands)

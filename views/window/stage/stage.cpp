@@ -193,6 +193,12 @@ void Stage::addFilter(QWidget& bar)
     pane(PaneSlot::Lower).addToHead(bar);
 }
 
+void Stage::setFinding(bool finding)
+{
+    m_isFinding = finding;
+    arrange();
+}
+
 const StagePanel& Stage::panel(PanelId id) const
 {
     return m_panels.at(static_cast<std::size_t>(id));
@@ -349,9 +355,9 @@ void Stage::arrange()
         }
         pane(place).setPanels(held, frontOf(place));
         pane(place).setMaximized(m_maximized == place);
-        pane(place).setPresented(m_presenting);
+        pane(place).setPresented(m_presenting && !(place == PaneSlot::Lower && m_isFinding));
     }
-    pane(PaneSlot::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
+    pane(PaneSlot::Lower).showTabs(!(m_lesson || m_presenting) || !isInFront(PanelId::Timeline));
     emit arranged();
 }
 

@@ -51,6 +51,8 @@ public:
     void setNarrated(bool narrated);
     /// Adds *Find* to the tab row of the timeline's pane.
     void addFilter(QWidget& bar);
+    /// A presentation shows that row only while *Find* is open.
+    void setFinding(bool finding);
 
     [[nodiscard]] const StagePanel& panel(PanelId id) const;
     [[nodiscard]] std::vector<PanelId> offeredPanels() const;
@@ -196,6 +198,7 @@ private:
     bool m_splitForRun = false;
     bool m_hasOpenMessages = false;
     bool m_hasCluster = true;
+    bool m_isFinding = false;
     bool m_narrated = false;
     bool m_narrow = false;
     bool m_wide = false;

@@ -4,6 +4,7 @@
 #include "engine/trace/logged.h"
 
 #include <QHBoxLayout>
+#include <QScrollArea>
 #include <QVBoxLayout>
 
 namespace lightcone::pages::lesson {
@@ -42,43 +43,51 @@ NarrationBar::NarrationBar(const common::theme::Theme& theme, common::theme::Cur
     , m_return(new QPushButton(tr("Back to the lesson"), this))
     , m_previous(quietTool(theme, QStringLiteral("chevron-left"), tr("Previous step"), this))
     , m_next(quietTool(theme, QStringLiteral("chevron-right"), tr("Next step"), this))
-    , m_close(quietTool(theme, QStringLiteral("close"), tr("Dismiss"), this))
     , m_choices(new AnswerButtons(this))
 {
     setProperty("kind", "narration");
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(Space::medium, Space::small, Space::small, Space::small);
-    column->setSpacing(Space::small);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(Space::tight);
     m_text->setWordWrap(true);
+    m_text->setMinimumWidth(1);
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_position->setProperty("kind", "small");
     m_return->setProperty("link", true);
     m_return->setAutoDefault(true);
-    row->addWidget(m_text, 1);
-    row->addSpacing(Space::medium);
+
+    // A long text scrolls, so that the buttons keep their places.
+    auto* page = new QWidget(this);
+    auto* texts = new QVBoxLayout(page);
+    texts->setContentsMargins(Space::tight, 0, 0, 0);
+    texts->setSpacing(Space::tight);
+    m_choices->stackVertically();
+    texts->addWidget(m_text);
+    texts->addWidget(m_choices);
+    texts->addStretch(1);
+    auto* scroll = new QScrollArea(this);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidget(page);
+    page->setAutoFillBackground(false);
+    scroll->viewport()->setAutoFillBackground(false);
+
+    auto* row = new QHBoxLayout;
+    row->setSpacing(Space::tight);
     row->addWidget(m_return);
+    row->addStretch(1);
     row->addWidget(m_position);
     row->addWidget(m_previous);
     row->addWidget(m_next);
-    row->addWidget(m_close);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::tight, Space::tight, Space::tight, 2);
+    column->setSpacing(0);
+    column->addWidget(scroll, 1);
     column->addLayout(row);
-    column->addWidget(m_choices);
     connect(m_return, &QPushButton::clicked, this, &NarrationBar::returnRequested);
-    connect(m_previous, &QToolButton::clicked, this, [this] {
-        m_closed = {};
-        m_player.goTo(m_player.stopIndex() - 1);
-    });
-    connect(m_next, &QToolButton::clicked, this, [this] {
-        m_closed = {};
-        m_player.goTo(m_player.stopIndex() + 1);
-    });
-    connect(m_close, &QToolButton::clicked, this, [this] {
-        m_closed = m_player.currentStop() != nullptr ? m_player.currentStop()->at : EventId{};
-        hide();
-    });
+    connect(m_previous, &QToolButton::clicked, this,
+            [this] { m_player.goTo(m_player.stopIndex() - 1); });
+    connect(m_next, &QToolButton::clicked, this,
+            [this] { m_player.goTo(m_player.stopIndex() + 1); });
     connect(m_choices, &AnswerButtons::answerChosen, this, [this](int index) {
         const auto question = m_run.snapshot().question;
         if (question && static_cast<std::size_t>(index) < question->choices.size()) {
@@ -90,7 +99,6 @@ NarrationBar::NarrationBar(const common::theme::Theme& theme, common::theme::Cur
     connect(&player, &LessonPlayer::changed, this, &NarrationBar::refresh);
     connect(&cursor, &common::theme::Cursor::changed, this, &NarrationBar::refresh);
     connect(&run, &common::run::RunView::changed, this, &NarrationBar::refresh);
-    connect(&run, &common::run::RunView::opened, this, [this] { m_closed = {}; });
     refresh();
 }
 
@@ -106,7 +114,7 @@ void NarrationBar::refresh()
     const auto& question = m_run.snapshot().question;
     const bool asks = question && m_cursor.followsEnd();
     const auto* line = m_player.currentLine();
-    for (auto* each : {m_previous, m_next, m_close}) {
+    for (auto* each : {m_previous, m_next}) {
         each->setVisible(!asks && !m_player.hasLeftScript());
     }
     m_position->setVisible(!asks && !m_player.hasLeftScript());
@@ -133,7 +141,7 @@ void NarrationBar::refresh()
     m_position->setText(tr("%1 of %2").arg(place + 1).arg(count));
     m_previous->setEnabled(place > 0);
     m_next->setEnabled(place + 1 < count);
-    setVisible(m_player.currentStop()->at != m_closed);
+    show();
 }
 
 void NarrationBar::showQuestion(const session::Question& question)

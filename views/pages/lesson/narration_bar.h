@@ -38,9 +38,7 @@ private:
     QPushButton* m_return;
     QToolButton* m_previous;
     QToolButton* m_next;
-    QToolButton* m_close;
     AnswerButtons* m_choices;
-    EventId m_closed{}; ///< the text that the user has dismissed
 };
 
 } // namespace lightcone::pages::lesson

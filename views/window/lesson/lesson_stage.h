@@ -14,8 +14,8 @@
 namespace lightcone::window {
 
 /// The cluster's picture with a lesson's widgets. While the lesson is narrated, its column is at
-/// the window's left edge. Otherwise, the lesson's text at the cursor appears among the stage's
-/// banners.
+/// the window's left edge. Otherwise, the lesson's text at the cursor appears at the top of the
+/// run's column.
 class LessonStage final : public QWidget
 {
     Q_OBJECT

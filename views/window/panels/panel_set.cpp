@@ -7,6 +7,7 @@
 #include "views/panels/topology/topology.h"
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
+#include "views/window/lesson/lesson_stage.h"
 #include "views/window/parts/log_panels.h"
 #include "views/window/parts/request_field.h"
 #include "views/window/stage/client_controls.h"
@@ -141,7 +142,9 @@ void PanelSet::buildControls()
 
     auto* transport = new RunControls(m_shared, m_actions, window);
     m_stage.setBarEnds(*transport, *new RunClock(m_shared, window));
-    m_stage.setPresentationBar(*new PresentationBar(m_shared, m_actions, &m_stage));
+    auto* title = new PresentationBar(m_shared, m_actions, &m_stage);
+    m_stage.setPresentationBar(*title);
+    connect(m_lesson, &LessonStage::narratingChanged, title, &PresentationBar::setLesson);
 
     // A presentation has neither the column nor the tab rows, so it shows their fields on demand.
     connect(m_actions["filter"], &QAction::triggered, this, [this] {

@@ -30,7 +30,7 @@ int thousandthsOf(int thousandths, int whole)
 int usualColumnWidth(const FrameParts& parts, int width)
 {
     if (parts.mode == FrameMode::PresentedStepping) {
-        return width / 4;
+        return thousandthsOf(230, width);
     }
     return parts.hasWideColumn ? std::clamp(330 + (width - 1280) * 90 / 640, 300, 560)
                                : std::clamp(284 + (width - 1366) * 136 / 554, 270, 560);
@@ -39,7 +39,7 @@ int usualColumnWidth(const FrameParts& parts, int width)
 int usualAsideWidth(const FrameParts& parts, int width)
 {
     if (parts.mode == FrameMode::PresentedStepping) {
-        return thousandthsOf(parts.hasColumn ? 320 : 420, width);
+        return thousandthsOf(parts.hasColumn ? 360 : 420, width);
     }
     return std::clamp(width * 22 / 100, 310, 380);
 }
@@ -59,7 +59,7 @@ int usualUpperHeight(FrameMode mode, int height)
     case FrameMode::Reading:
         return thousandthsOf(310, height);
     case FrameMode::Presenting:
-        return thousandthsOf(600, height);
+        return thousandthsOf(560, height);
     case FrameMode::PresentedStepping:
         break;
     }
@@ -75,10 +75,8 @@ void layOutRows(FrameLayout& layout, const FrameParts& parts, const Dividers& di
     const bool hasLowerRow = parts.hasLower || parts.hasSide;
     int upper = hasUpperRow ? rows.height() : 0;
     if (hasUpperRow && hasLowerRow) {
-        // By default, the band takes its height from the timeline, and not from the cluster.
-        upper = limitedPart(dividers.upper > 0
-                                ? thousandthsOf(dividers.upper, rows.height())
-                                : usualUpperHeight(parts.mode, rows.height() + parts.bandHeight),
+        upper = limitedPart(dividers.upper > 0 ? thousandthsOf(dividers.upper, rows.height())
+                                               : usualUpperHeight(parts.mode, rows.height()),
                             rows.height(), lowestPane);
     }
     layout.upper = {rows.topLeft(), QSize(rows.width(), upper)};
@@ -119,8 +117,7 @@ FrameLayout layOutFrame(QSize size, const FrameParts& parts, const Dividers& div
     const bool isFullWidth = parts.mode == FrameMode::PresentedStepping;
     layout.pictures =
         isFullWidth ? QRect(0, 0, width, height) : QRect(column, 0, width - column - aside, height);
-    layout.band = {layout.pictures.topLeft(), QSize(layout.pictures.width(), parts.bandHeight)};
-    layout.rows = layout.pictures.adjusted(0, parts.bandHeight, 0, -parts.footerHeight);
+    layout.rows = layout.pictures.adjusted(0, 0, 0, -parts.footerHeight);
     layout.footer = {layout.rows.left(), layout.rows.bottom() + 1, layout.rows.width(),
                      parts.footerHeight};
     layOutRows(layout, parts, dividers);
@@ -128,7 +125,7 @@ FrameLayout layOutFrame(QSize size, const FrameParts& parts, const Dividers& div
     if (isFullWidth) {
         const auto row = layout.upper;
         aside = parts.hasUpper ? aside : width - column;
-        layout.column = {row.topLeft(), QSize(column, row.height() - paneGap)};
+        layout.column = {0, row.top() + paneGap, column, row.height() - 2 * paneGap};
         layout.upper = row.adjusted(column, 0, -aside, 0);
         layout.aside = {width - aside, row.top(), aside - paneGap, row.height()};
     } else {

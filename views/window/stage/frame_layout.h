@@ -37,7 +37,6 @@ struct FrameParts
     bool hasSide = false;
     bool hasAside = false;
     bool hasBar = true;
-    int bandHeight = 0; ///< above the pictures
     int footerHeight = 0; ///< below the pictures
 };
 
@@ -48,8 +47,7 @@ struct FrameLayout
     static constexpr int gap = 8;
 
     QRect column{};
-    QRect pictures{}; ///< encloses the band, the rows and the footer
-    QRect band{};
+    QRect pictures{}; ///< encloses the rows and the footer
     QRect rows{}; ///< encloses the upper, the lower and the side pane
     QRect upper{}; ///< includes a gap around the cluster and the board, which they paint
     QRect lower{};

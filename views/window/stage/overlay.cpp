@@ -8,11 +8,10 @@
 
 namespace lightcone::window {
 
-Overlay::Overlay(const common::theme::Theme& theme, QWidget& anchor, Qt::Edge edge)
+Overlay::Overlay(const common::theme::Theme& theme, QWidget& anchor)
     : QWidget(anchor.parentWidget())
     , m_theme(theme)
     , m_anchor(anchor)
-    , m_edge(edge)
     , m_rows(new QVBoxLayout(this))
 {
     m_rows->setContentsMargins(0, 0, 0, 0);
@@ -29,7 +28,7 @@ bool Overlay::eventFilter(QObject* watched, QEvent* event)
         constexpr int margin = common::theme::Space::small;
         const int wide = m_anchor.width() - 2 * margin;
         const int high = std::max(m_rows->heightForWidth(wide), m_rows->minimumSize().height());
-        const int top = m_edge == Qt::TopEdge ? 0 : m_anchor.height() - high;
+        const int top = m_anchor.height() - high;
         setGeometry(m_anchor.x() + margin, m_anchor.y() + top, wide, high);
         raise();
     }

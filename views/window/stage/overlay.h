@@ -8,12 +8,12 @@ class QBoxLayout;
 
 namespace lightcone::window {
 
-/// Rows that float over the top or bottom edge of a sibling widget, without taking space from its
+/// Rows that float over the bottom edge of a sibling widget, without taking space from its
 /// layout.
 class Overlay final : public QWidget
 {
 public:
-    Overlay(const common::theme::Theme& theme, QWidget& anchor, Qt::Edge edge);
+    Overlay(const common::theme::Theme& theme, QWidget& anchor);
 
     [[nodiscard]] QBoxLayout& rows() const { return *m_rows; }
 
@@ -24,7 +24,6 @@ protected:
 private:
     const common::theme::Theme& m_theme;
     QWidget& m_anchor;
-    Qt::Edge m_edge;
     QBoxLayout* m_rows;
 };
 

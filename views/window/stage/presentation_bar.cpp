@@ -24,6 +24,7 @@ PresentationBar::PresentationBar(const WindowContext& shared, const ActionRegist
     , m_shared(shared)
     , m_sentence(new ElidingLabel(this, 2))
     , m_remark(new ElidingLabel(this))
+    , m_branches(new QWidget(this))
 {
     m_sentence->setObjectName(QStringLiteral("presentedSentence"));
     m_remark->setObjectName(QStringLiteral("presentedRemark"));
@@ -33,7 +34,10 @@ PresentationBar::PresentationBar(const WindowContext& shared, const ActionRegist
     rows->addWidget(m_sentence);
     auto* second = new QHBoxLayout;
     second->addWidget(m_remark, 1);
-    second->addWidget(new BranchButton(shared.run, actions, this));
+    second->addWidget(m_branches);
+    auto* branches = new QHBoxLayout(m_branches);
+    branches->setContentsMargins(0, 0, 0, 0);
+    branches->addWidget(new BranchButton(shared.run, actions, m_branches));
     rows->addLayout(second);
     // A long sentence gets two lines of smaller type, in the same height.
     pages::lesson::setStyleProperty(*m_sentence, "long", true);

@@ -18,6 +18,9 @@ class PresentationBar final : public QWidget
 public:
     PresentationBar(const WindowContext& shared, const ActionRegistry& actions, QWidget* parent);
 
+    /// A lesson switches the branches itself.
+    void setLesson(bool lesson) { m_branches->setVisible(!lesson); }
+
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -28,6 +31,7 @@ private:
     WindowContext m_shared;
     QLabel* m_sentence;
     QLabel* m_remark;
+    QWidget* m_branches;
     QTimer m_throttleTimer;
 };
 

@@ -44,7 +44,7 @@ RunControls::RunControls(const WindowContext& shared, const ActionRegistry& acti
     m_speed->setPopupMode(QToolButton::InstantPopup);
     m_speed->setMenu(new QMenu(m_speed));
     connect(m_speed->menu(), &QMenu::aboutToShow, this, [this] { fillSpeeds(*m_speed->menu()); });
-    add(m_speed, 84);
+    add(m_speed, 112);
     // Qt would keep the "(M)" that a Chinese menu text has for its mnemonic.
     actions["byHand"]->setIconText(ActionRegistry::plainText(*actions["byHand"]));
     auto* manual = new QToolButton(this);
@@ -84,7 +84,7 @@ QString RunControls::shortSpeedText() const
     const auto pace = PlaybackController::paceAt(
         playback.followsRealNodes() ? PlaybackController::realPace : playback.pace());
     return pace.kind == session::Pace::Kind::Unbounded ? tr("Fastest")
-        : pace == session::lessonPace                  ? tr("Lesson")
+        : pace == session::lessonPace                  ? tr("Lesson speed")
         : pace.factor < 1 ? QStringLiteral("×1/%1").arg(qRound(1 / pace.factor))
                           : QStringLiteral("×%1").arg(pace.factor);
 }

@@ -19,6 +19,7 @@ using common::theme::Space;
 namespace {
 
 constexpr QSize smallestBody(760, 400);
+constexpr int narrationLines = 8; ///< five lines of text, and the buttons
 constexpr int widestSaved = 4000;
 
 QBoxLayout* fillWithRows(QWidget& widget)
@@ -68,9 +69,15 @@ void Stage::build()
                                        1);
     pane(PaneSlot::Column).setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 
+    m_narrationBand = new QWidget(m_column);
+    m_narrationBand->setFixedHeight(narrationLines * fontMetrics().lineSpacing());
+    m_narrationBand->hide();
+    m_narration = fillWithRows(*m_narrationBand);
+    m_narration->setContentsMargins(Space::small, Space::small, Space::small, 0);
+    static_cast<QBoxLayout*>(m_column->layout())->insertWidget(0, m_narrationBand);
+
     m_pictures = new QWidget(m_body);
     m_pictures->lower();
-    m_narrationBand = new QWidget(m_pictures);
     m_rows = new QWidget(m_pictures);
     makePane(PaneSlot::Upper, Pane::PaneStyle::Picture, m_rows);
     makePane(PaneSlot::Lower, Pane::PaneStyle::Card, m_rows);
@@ -83,8 +90,7 @@ void Stage::build()
     row->setContentsMargins(Space::medium, 0, Space::wide, 0);
     row->setSpacing(Space::tight);
 
-    m_narration = &(new Overlay(m_theme, *m_narrationBand, Qt::TopEdge))->rows();
-    m_banners = &(new Overlay(m_theme, *m_rows, Qt::BottomEdge))->rows();
+    m_banners = &(new Overlay(m_theme, *m_rows))->rows();
 }
 
 void Stage::connectPanes()
@@ -363,8 +369,6 @@ void Stage::arrange()
 
 FrameParts Stage::frameParts() const
 {
-    const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
-    const bool hasBand = m_narrated && !m_lesson && !m_presenting;
     return {.mode = mode(),
             .hasColumn = m_lesson || isPaneVisible(PaneSlot::Column),
             .hasWideColumn = m_lesson || isStepping(),
@@ -373,7 +377,6 @@ FrameParts Stage::frameParts() const
             .hasSide = isPaneVisible(PaneSlot::Side),
             .hasAside = isPaneVisible(PaneSlot::Aside),
             .hasBar = showsBar(),
-            .bandHeight = hasBand ? twoLines + Space::tight : 0,
             .footerHeight = m_lessonPictures.footerHeight};
 }
 
@@ -398,7 +401,6 @@ void Stage::placeParts()
     place(m_column, to.column, !m_lesson);
     place(m_lessonColumn, to.column, m_lesson);
     place(m_pictures, to.pictures);
-    m_narrationBand->setGeometry(0, Space::tight, to.band.width(), to.band.height());
     place(m_rows, to.rows);
     place(&pane(PaneSlot::Upper), to.upper, parts.hasUpper);
     place(&pane(PaneSlot::Lower), to.lower);
@@ -545,8 +547,7 @@ void Stage::setLesson(bool lesson)
 
 void Stage::setNarrated(bool narrated)
 {
-    m_narrated = narrated;
-    arrange();
+    m_narrationBand->setVisible(narrated);
 }
 
 void Stage::showPictures(const LessonPictures& pictures)

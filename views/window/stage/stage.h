@@ -44,8 +44,8 @@ public:
     /// Returns the layout for messages that float over the lower edge of the pictures, and so move
     /// nothing.
     [[nodiscard]] QBoxLayout& banners() const { return *m_banners; }
-    /// Returns the layout for a lesson's texts during free exploration. They float over a band
-    /// above the pictures.
+    /// Returns the layout for a lesson's texts during free exploration: a band of fixed height in
+    /// the column.
     [[nodiscard]] QBoxLayout& narration() const { return *m_narration; }
     /// Sets whether the run needs the band for narration().
     void setNarrated(bool narrated);
@@ -199,7 +199,6 @@ private:
     bool m_hasOpenMessages = false;
     bool m_hasCluster = true;
     bool m_isFinding = false;
-    bool m_narrated = false;
     bool m_narrow = false;
     bool m_wide = false;
     bool m_lesson = false;

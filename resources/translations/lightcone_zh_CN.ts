@@ -1866,10 +1866,6 @@
         <translation>下一步</translation>
     </message>
     <message>
-        <source>Dismiss</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
         <source>You now control the run. Right-click a node or a link to act on it.</source>
         <translation>现在由你控制运行。右键单击节点或链路即可操作。</translation>
     </message>
@@ -1881,8 +1877,8 @@
 <context>
     <name>lightcone::window::RunControls</name>
     <message>
-        <source>Lesson</source>
-        <translation>课程</translation>
+        <source>Lesson speed</source>
+        <translation>课程速度</translation>
     </message>
     <message>
         <source>Fastest</source>

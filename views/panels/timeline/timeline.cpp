@@ -42,6 +42,12 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     , m_title(new QLabel(m_head))
     , m_strips(new QWidget(this))
 {
+    m_openMenu->setObjectName("timelineView");
+    m_openMenu->setText(tr("View ▾"));
+    m_openMenu->setToolTip(tr("Zoom and axis. The mouse wheel zooms too."));
+    m_openMenu->setProperty("quiet", true);
+    m_openMenu->setPopupMode(QToolButton::InstantPopup);
+    m_openMenu->setMenu(new ViewMenu(*m_canvas, m_run, m_openMenu));
     auto* tools = makeTools();
     auto* column = new QVBoxLayout(this);
     column->setSpacing(0);
@@ -113,6 +119,8 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
     only->setCheckable(true);
     auto* row = new QHBoxLayout(m_head);
     row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_title);
+    row->addWidget(m_openMenu);
     row->addWidget(&tools, 1);
     auto* key = new QLabel(m_head);
     key->setProperty("kind", "muted");
@@ -120,13 +128,6 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
     key->setMinimumWidth(1);
     row->addWidget(key, 1, Qt::AlignRight);
     row->addWidget(only, 0, Qt::AlignRight);
-    m_openMenu->setObjectName("timelineView");
-    m_openMenu->setText(tr("View ▾"));
-    m_openMenu->setToolTip(tr("Zoom and axis. The mouse wheel zooms too."));
-    m_openMenu->setProperty("quiet", true);
-    m_openMenu->setPopupMode(QToolButton::InstantPopup);
-    m_openMenu->setMenu(new ViewMenu(*m_canvas, m_run, m_openMenu));
-    row->addWidget(m_openMenu, 0, Qt::AlignRight);
     const auto refresh = [this, &whole, &tools, diagram, only, key] {
         const auto& selection = m_run.selection();
         const auto* figure = selection.figure();
@@ -296,8 +297,6 @@ QWidget* Timeline::makeTools()
     m_cone->setText(tr("Causal cone"));
     m_cone->setCheckable(true);
     m_cone->setToolTip(tr("Highlights the causes and consequences of the selected event (C)"));
-    row->addWidget(m_title);
-    row->addSpacing(common::theme::Space::small);
     row->addWidget(m_counts, 1);
     auto* everything = new QToolButton(m_head);
     everything->setText(tr("Show all"));

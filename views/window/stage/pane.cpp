@@ -192,6 +192,8 @@ void Pane::updateHead()
 
 void Pane::addToHead(QWidget& widget)
 {
+    m_added = &widget;
+    m_addedWidth = widget.maximumWidth();
     m_row->insertWidget(m_row->indexOf(m_maximize), &widget);
 }
 
@@ -199,6 +201,8 @@ bool Pane::event(QEvent* event)
 {
     if (event->type() == QEvent::Enter || event->type() == QEvent::Leave) {
         updateHead();
+    } else if (event->type() == QEvent::Resize && m_added != nullptr) {
+        m_added->setFixedWidth(std::min(m_addedWidth, width() / 3));
     }
     return QWidget::event(event);
 }

@@ -79,7 +79,8 @@ public:
     /// Updates the tab's title for one of the pane's panels.
     void updateTabTitle(const StagePanel& panel);
 
-    /// Adds a widget at the end of the tab row, before the maximise button.
+    /// Adds a widget at the end of the tab row, before the maximise button. A narrow pane gives the
+    /// widget less than its fixed width, so that the tools stay visible.
     void addToHead(QWidget& widget);
     /// The button is visible only while the mouse is in the pane, or the pane is maximised.
     [[nodiscard]] QToolButton& maximizeButton() const { return *m_maximize; }
@@ -106,6 +107,8 @@ private:
     QBoxLayout* m_column;
     std::vector<PanelId> m_listed; ///< in the order of m_tabs
     const QWidget* m_front = nullptr;
+    QWidget* m_added = nullptr;
+    int m_addedWidth = 0;
     bool m_isPresented = false;
 };
 

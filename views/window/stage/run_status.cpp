@@ -49,6 +49,14 @@ QString limitsOfFollowing(const session::FollowStatus& following)
                         "and the newest log entries are drawn");
 }
 
+/// Returns true if the bar's buttons already show this status.
+bool isShownByTransport(session::Status::Kind status)
+{
+    using enum session::Status::Kind;
+    return status == Ready || status == Paused || status == Manual || status == Running
+        || status == RunningAtPace || status == RunningUnbounded;
+}
+
 } // namespace
 
 RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
@@ -140,16 +148,15 @@ void RunStatus::showActivity()
                                  &session::LiveNode::state);
     const auto alarms =
         std::ranges::count(snapshot.symptoms, trace::Symptom::Level::Alarm, &trace::Symptom::level);
-    // An Undo or a change of branch pauses the session, but does not end manual stepping.
-    session::Snapshot manual;
-    manual.status.kind = session::Status::Kind::Manual;
-    const bool isManual =
-        snapshot.status.kind == session::Status::Kind::Paused && m_shared.playback.isManual();
-    const auto statusText = EventFormatter::statusText(isManual ? manual : snapshot);
+    const auto statusText = EventFormatter::statusText(snapshot);
+    const bool replays = playing && !snapshot.running;
+    const bool barSaysAll = !run.showsRealNodes() && alarms == 0
+        && (replays || isShownByTransport(snapshot.status.kind));
     m_activity->setText(m_opening                           ? tr("Opening…")
                             : !run.isOpen() || !run.trace() ? tr("No run is open")
-                            : playing && !snapshot.running  ? tr("Replaying recorded events")
-                            : snapshot.question             ? tr("Waiting for your answer")
+                            : snapshot.question && !replays ? tr("Waiting for your answer")
+                            : barSaysAll                    ? QString()
+                            : replays                       ? tr("Replaying recorded events")
                             : alarms > 0 ? tr("%1 · alarms: %2").arg(statusText).arg(alarms)
                                          : statusText);
     pages::lesson::setStyleProperty(

@@ -77,7 +77,7 @@ struct OverviewFrame
                       const HitTarget& = {});
 };
 
-/// Draws the row of stalls if the run has any, and returns the y coordinate below it.
+/// Draws the row of stalls if the run has any, and returns the y at which the next row begins.
 double drawStallRow(OverviewFrame&, double top);
 
 void drawOverviewLanes(OverviewFrame&, double top, double bottom);

@@ -11,7 +11,9 @@ double drawStallRow(OverviewFrame& frame, double top)
     constexpr double rowHeight = 22;
     const auto& stalls = frame.options.stalls;
     if (stalls.empty()) {
-        return top;
+        // A pane keeps the row free, so that the first stall moves no lane.
+        const bool mayStall = !frame.about.card.pictures.stalls.empty();
+        return frame.options.fillsHeight && mayStall ? top + rowHeight : top;
     }
     frame.drawRowTitle(top + barHeight / 2, frame.vocabulary.translate("stalls"), ColorRole::Muted,
                        Typeface::Ui);

@@ -51,6 +51,29 @@ void expectBar(const FreeRun& run, const Drawing& drawing, const std::string& te
     EXPECT_NEAR(bar.x + bar.width, scale.x(Instant(to)), 3.5) << text;
 }
 
+TEST(Overview, TheFirstStallMovesNoLaneOfAPane)
+{
+    const FreeRun run("cluster raft nodes=3\nrun 1s\n");
+    OverviewIndex index(run.trace);
+    index.grow(run.state.event);
+    const auto lanesWith = [&](std::vector<LabelledSpan> stalls) {
+        const OverviewOptions options{
+            .now = run.state.now, .fillsHeight = true, .stalls = std::move(stalls)};
+        const auto scale = overviewScale(index.about(), run.room(), {}, SvgMeasure());
+        std::vector<std::string> tips;
+        std::vector<double> ys;
+        for (const auto& item : drawLanesOnly(index, scale, options, SvgMeasure(), &tips).items) {
+            if (const auto* text = std::get_if<TextItem>(&item.shape);
+                text != nullptr && index.about().names().find(text->text)) {
+                ys.push_back(text->at.y);
+            }
+        }
+        return ys;
+    };
+    ASSERT_EQ(lanesWith({}).size(), 3U);
+    EXPECT_EQ(lanesWith({{{}, {Instant(100ms), Instant(300ms)}, "election"}}), lanesWith({}));
+}
+
 TEST(Overview, HasBandsAndOneBarForEachFaultButNoArrow)
 {
     const FreeRun run(troubledRaft);

@@ -1,5 +1,6 @@
 #include "engine/render/diagram/diagram_layout.h"
 
+#include "engine/render/diagram/arrow_cutter.h"
 #include "engine/render/diagram/choice_chips.h"
 #include "engine/render/diagram/figure_spans.h"
 #include "engine/render/diagram/round_placer.h"
@@ -10,7 +11,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <set>
 
 namespace lightcone::render {
 namespace {
@@ -57,6 +57,7 @@ public:
         , m_spans(spans)
         , m_measure(measure)
         , m_router(geometry.lanes)
+        , m_cutter(diagram, geometry.lanes)
         , m_rounds(diagram, geometry, spans.lastStepOfRound, leftOfEarlierSteps(), measure)
         , m_laneRight(geometry.lanes.count, -unboundedX)
         , m_laneLeft(geometry.lanes.count, -unboundedX)
@@ -131,8 +132,7 @@ private:
         m_minLeft = m_maxRight = left + rowIndent;
     }
 
-    /// Ends a row of a figure. The arrows that are under way leave the row between two lanes, so
-    /// that they do not seem to arrive anywhere.
+    /// Ends a row of a figure, and leads the arrows that are under way into the next row.
     void breakRowBefore(std::size_t step)
     {
         auto& row = m_layout.rows.back();
@@ -142,47 +142,28 @@ private:
                 return *m_spans.lastStepOfArrow[cut.arrow] < step;
             });
         }
-        std::set<double> tracks;
-        for (const auto& cut : row.cutArrows) {
-            tracks.insert(cut.y);
-        }
         row.right = std::max(m_maxRight + 18, m_topRowRight + 4);
         for (const auto& extent : std::span(m_extents).subspan(row.firstStep)) {
             row.right = std::max(row.right, extent.right + 2);
         }
-        const double exit = m_maxRight + cutArrowRun;
+        std::vector<std::size_t> leaving;
         for (; !m_uncutArrows.empty() && m_uncutArrows.begin()->first < step;
              m_uncutArrows.erase(m_uncutArrows.begin())) {
-            const auto index = m_uncutArrows.begin()->second;
-            if (*m_spans.lastStepOfArrow[index] >= step) {
-                const auto& cut = row.cutArrows.emplace_back(cutOf(index, tracks));
-                row.right = std::max(row.right, route(index, {exit, cut.y}, 0, false) + 4);
+            if (const auto index = m_uncutArrows.begin()->second;
+                *m_spans.lastStepOfArrow[index] >= step) {
+                leaving.push_back(index);
             }
+        }
+        const double exit = m_maxRight + cutArrowRun;
+        for (const auto& cut : m_cutter.cut(leaving, row.cutArrows)) {
+            row.cutArrows.push_back(cut);
+            row.right = std::max(row.right, route(cut.arrow, {exit, cut.y}, 0, false) + 4);
         }
         const double nextLeft = row.right + 4 * PlacedRow::letterWidth;
         for (const auto& cut : row.cutArrows) {
             m_layout.arrows[cut.arrow].push_back({nextLeft, cut.y});
         }
         beginRow(step, nextLeft);
-    }
-
-    /// Chooses a height in the channel before the receiver's lane that is not yet among `tracks`.
-    CutArrow cutOf(std::size_t index, std::set<double>& tracks)
-    {
-        constexpr double letterHeight = 13;
-        const auto& arrow = m_diagram.arrows[index];
-        const bool isBelow = arrow.fromLane > arrow.toLane || arrow.toLane == 0;
-        const double middle = m_lanes.y(arrow.toLane) + (isBelow ? 0.5 : -0.5) * m_lanes.spacing;
-        const double room = (m_lanes.spacing - m_lanes.boxHeight) / 2 - 3;
-        const double shift = std::clamp(room, 0.0, letterHeight);
-        for (const double track : {0.0, -1.0, 1.0, -0.5, 0.5}) {
-            if (tracks.insert(middle + track * shift).second) {
-                const bool hasRoom = track == 0 || std::abs(track * shift) == letterHeight;
-                const char letter = hasRoom ? static_cast<char>('a' + m_letters++ % 26) : '\0';
-                return {index, middle + track * shift, letter};
-            }
-        }
-        return {index, middle};
     }
 
     /// Places the losses and intervals that precede the event.
@@ -358,7 +339,9 @@ private:
         const double cause = arrow.end == ArrowEnd::LostAtReceiver ? m_laneLeft[arrow.toLane]
             : arrow.end == ArrowEnd::Lost                          ? m_faultLeft
                                                                    : -unboundedX;
-        Point head{std::max(tail.x + 8 + 0.12 * std::abs(y - tail.y), cause + 22), y};
+        // In a figure, all such arrows are equally wide, so that those of one step fan out.
+        const double run = m_geometry.isFigure() ? 36 : 8 + 0.12 * std::abs(y - tail.y);
+        Point head{std::max(tail.x + run, cause + 22), y};
         for (int i = 0; i < 8 && m_router.isOccupied(head); ++i) {
             head.x += 7;
         }
@@ -451,6 +434,7 @@ private:
     const FigureSpans& m_spans;
     const TextMeasure& m_measure;
     ArrowRouter m_router;
+    ArrowCutter m_cutter;
     RoundPlacer m_rounds;
     DiagramLayout m_layout;
     std::vector<BreakCandidate> m_extents; ///< by step
@@ -466,7 +450,6 @@ private:
     double m_topRowRight = -unboundedX;
     double m_faultLeft = -unboundedX; ///< the x of the newest network fault
     std::size_t m_nextInterval = 0;
-    std::size_t m_letters = 0; ///< how many cut arrows have a letter
     bool m_isInInterval = false;
 };
 
@@ -484,8 +467,13 @@ std::vector<BreakCandidate> withCutCounts(std::vector<BreakCandidate> steps,
         }
     }
     for (std::size_t i = 0; i < diagram.rounds.size(); ++i) {
+        // The event that ends a round, such as a crash, belongs into the round's row.
+        auto last = spans.lastStepOfRound[i];
+        last += last + 1 < steps.size() && diagram.steps[last + 1].event == diagram.rounds[i].end
+            ? 1
+            : 0;
         ++roundChanges[diagram.rounds[i].step.value_or(0) + 1];
-        --roundChanges[spans.lastStepOfRound[i] + 1];
+        --roundChanges[last + 1];
     }
     std::ptrdiff_t arrows = 0;
     std::ptrdiff_t rounds = 0;

@@ -42,7 +42,7 @@ std::vector<KeyEntry> keyEntriesOf(const FigureContent& content)
     }
     if (hasArrow([](const DiagramArrow& arrow) { return arrow.prominence == Prominence::Faint; })) {
         entries.push_back(
-            {arrowWith(Dash::Solid, 0.35), vocabulary.translate("late reply, without effect")});
+            {arrowWith(Dash::Solid, 0.35), vocabulary.translate("reply after the decision")});
     }
     if (hasStep([](const DiagramStep& step) {
             return step.isTimer && !step.icon && !step.texts.empty();

@@ -72,14 +72,14 @@ public:
     {
         const auto& row = m_layout.rows[number];
         const DiagramViewport view{m_gutter - row.left, m_gutter, m_gutter + row.right - row.left};
-        const auto geometry = geometryOfRow(row);
+        const auto geometry = geometryOfRow(number);
         const TimeScale scale{.width = view.right,
                               .height = geometry.height,
                               .gutter = m_gutter,
                               .steps = std::make_shared<StepAxis>(axisOfRow(number, view.offset))};
         TimelineFrame frame(m_index, scale, m_content.options, m_measure, m_last);
         frame.laneLayout = {geometry.lanes.spacing, geometry.lanes.top, 0, geometry.roundRows};
-        for (std::size_t i = 0; i < geometry.lanes.count; ++i) {
+        for (std::size_t i = 0; i < m_geometry.lanes.count; ++i) {
             frame.laneY[frame.options.lanes[i]] = geometry.lanes.y(i);
         }
         const DiagramPainter painter(m_content.diagram, m_layout, geometry, view, m_measure);
@@ -94,7 +94,7 @@ public:
         painter.paintForeground(frame.drawing);
         reserveItems(frame, 0);
         auto foreground = std::exchange(frame.drawing, std::move(lanes));
-        paintLanes(frame, number);
+        paintLanes(frame, number, geometry.lanes.count);
         frame.drawing.addDrawing(std::move(foreground), {});
         drawAnnotations(frame);
         drawPerspective(frame);
@@ -179,10 +179,38 @@ private:
         return std::ceil(std::min(widest, 170.0)) + PlacedRow::letterWidth + 2;
     }
 
-    /// Returns the geometry with only as many rows of rounds as this row of the figure needs.
-    [[nodiscard]] DiagramGeometry geometryOfRow(const PlacedRow& row) const
+    /// Returns the number of lanes without the last clients that are idle in this row.
+    [[nodiscard]] std::size_t laneCountOf(std::size_t number) const
     {
+        const auto& row = m_layout.rows[number];
+        const auto& lanes = m_content.options.lanes;
+        auto count = lanes.size();
+        while (m_hasClientArrows && count > 1
+               && (isClient(lanes[count - 1]) || lanes[count - 1] == clientsLane)) {
+            --count;
+        }
+        for (auto i = row.firstStep; i < endOfRow(number); ++i) {
+            count = std::max(count, m_steps[i].lane.value_or(0) + 1);
+        }
+        for (std::size_t i = 0; i < m_layout.arrows.size(); ++i) {
+            const auto& path = m_layout.arrows[i];
+            const auto& arrow = m_content.diagram.arrows[i];
+            if (!path.empty() && path.front().x <= row.right && path.back().x >= row.left) {
+                count = std::max(
+                    {count, arrow.toLane + 1, path.front().x >= row.left ? arrow.fromLane + 1 : 0});
+            }
+        }
+        return count;
+    }
+
+    /// Returns the geometry with only the lanes and the rows of rounds that this row needs.
+    [[nodiscard]] DiagramGeometry geometryOfRow(std::size_t number) const
+    {
+        const auto& row = m_layout.rows[number];
         auto geometry = m_geometry;
+        geometry.lanes.count = laneCountOf(number);
+        geometry.height -=
+            m_geometry.lanes.y(m_geometry.lanes.count) - geometry.lanes.y(geometry.lanes.count);
         geometry.roundRows.count = 0;
         for (const auto& round : m_layout.rounds) {
             if (round.row && round.left <= row.right && round.right >= row.left) {
@@ -231,27 +259,41 @@ private:
         return axis;
     }
 
-    /// Paints the lanes and their names. If the members have different roles when the row begins,
-    /// each role stands below its name.
-    void paintLanes(TimelineFrame& frame, std::size_t number) const
+    /// Returns the roles that stand below the lanes' names, as they are when the row begins. An
+    /// ordinary role is named only if it tells some members from others.
+    [[nodiscard]] std::map<NodeId, std::string> rolesOfRow(std::size_t number) const
     {
         const auto first = eventOfStep(m_layout.rows[number].firstStep);
+        std::map<NodeId, std::string> ordinary;
         std::map<NodeId, std::string> roles;
-        std::set<std::string> distinctRoles;
-        for (const auto lane : frame.options.lanes) {
+        std::set<std::string> ordinaryNames;
+        for (const auto lane : m_content.options.lanes) {
             if (const auto changes = changesFrom(lane, first);
                 !changes.empty() && !isClient(lane)) {
-                distinctRoles.insert(roles[lane] = nameOfState(changes.front()));
+                const auto& state = changes.front();
+                if (state.life == Life::Up && !isNotableRole(state)) {
+                    ordinaryNames.insert(ordinary[lane] = nameOfState(state));
+                } else if (state.event < first) {
+                    roles[lane] = nameOfState(state);
+                }
             }
         }
+        if (ordinaryNames.size() > 1) {
+            roles.merge(ordinary);
+        }
+        return roles;
+    }
+
+    void paintLanes(TimelineFrame& frame, std::size_t number, std::size_t count) const
+    {
+        auto roles = rolesOfRow(number);
         const double room = m_gutter - PlacedRow::letterWidth;
-        for (const auto lane : frame.options.lanes) {
+        for (const auto lane : std::span(frame.options.lanes).first(count)) {
             const double y = frame.laneY.at(lane);
             const HitTarget target{HitTarget::Kind::Lane, {}, lane};
             const bool isOfClients = isClient(lane) || lane == clientsLane;
             const auto name = nameOfLane(lane);
             const auto& role = roles[lane];
-            const bool showsRole = distinctRoles.size() > 1 && !role.empty() && role != name;
             frame.drawing.add(
                 LineItem{{m_gutter, y},
                          {frame.scale.width, y},
@@ -266,7 +308,7 @@ private:
                                        isOfClients ? Typeface::Ui : Typeface::UiBold},
                                       room),
                               target);
-            if (showsRole) {
+            if (!role.empty() && role != name) {
                 frame.drawing.add(
                     fitText(m_measure, {{0, y + 18}, role, ColorRole::Muted, figureRoleSize}, room),
                     target);
@@ -274,9 +316,7 @@ private:
             paintStates(frame, lane, number);
         }
         // Without the clients' messages, only the bars show which operations overlap.
-        if (std::ranges::none_of(m_content.diagram.arrows, [](const DiagramArrow& arrow) {
-                return isClient(arrow.hitTarget.node) || isClient(arrow.hitTarget.peer);
-            })) {
+        if (!m_hasClientArrows) {
             drawOperations(frame);
         }
     }
@@ -351,6 +391,10 @@ private:
     const TextMeasure& m_measure;
     EventId m_last;
     trace::RunInfo m_about; ///< with the names that the figure shows
+    bool m_hasClientArrows =
+        std::ranges::any_of(m_content.diagram.arrows, [](const DiagramArrow& arrow) {
+            return isClient(arrow.hitTarget.node) || isClient(arrow.hitTarget.peer);
+        });
     double m_gutter;
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;

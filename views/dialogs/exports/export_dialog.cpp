@@ -121,7 +121,6 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
 
 void ExportDialog::buildForm()
 {
-    m_form->addRow(tr("Format"), m_format);
     m_title->setObjectName(QStringLiteral("title"));
     m_title->setPlaceholderText(tr("no title"));
     m_form->addRow(tr("Title"), m_title);
@@ -165,10 +164,15 @@ void ExportDialog::buildForm()
     auto* row = new QHBoxLayout;
     m_path->setAccessibleName(tr("File"));
     row->addWidget(m_path, 1);
+    m_format->setAccessibleName(tr("Format"));
+    m_format->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    row->addWidget(m_format);
     auto* browse = new QPushButton(tr("Choose…"), this);
     browse->setAutoDefault(false);
     row->addWidget(browse);
     m_form->addRow(tr("File"), row);
+    setTabOrder(m_path, m_format);
+    setTabOrder(m_format, browse);
     connect(browse, &QPushButton::clicked, this, &ExportDialog::browse);
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportDialog::showFormat);
     connect(m_title, &QLineEdit::textEdited, m_preview, &ExportPreview::invalidate);
@@ -282,7 +286,7 @@ void ExportDialog::showOffer()
     }
     m_format->setCurrentText(before);
     m_text->setText(selectedOffer().text);
-    m_form->setRowVisible(m_format, m_format->count() > 1);
+    m_format->setVisible(m_format->count() > 1);
     m_title->setText({});
     m_form->setRowVisible(m_title, selectedOffer().takesTitle);
     m_form->setRowVisible(m_content, selectedOffer().takesBoard);

@@ -282,22 +282,29 @@ std::optional<Rect> LinkCanvas::reserveBeside(NodeId node, double width, double 
     const double right = card->x + card->width + gap;
     const double left = card->x - gap - width;
     const double middle = centre.y - height / 2;
+    const bool isOnRight = centre.x >= context.options.width / 2;
     std::vector<Point> corners;
+    const auto addSide = [&](double x) {
+        for (const double y : {middle, middle + height + 2, middle - height - 2}) {
+            corners.push_back({x, y});
+        }
+    };
     if (layout.isDisc(node)) {
-        // The outer side of a ring has no links.
-        const bool isOnRight = centre.x >= context.options.width / 2;
-        for (const double x : {isOnRight ? right : left, isOnRight ? left : right}) {
-            for (const double y : {middle, middle + height + 2, middle - height - 2}) {
-                corners.push_back({x, y});
-            }
+        // The outer side of a ring has no links, so no message covers a badge there.
+        addSide(isOnRight ? right : left);
+        const double outer =
+            std::clamp(isOnRight ? centre.x - 12 : centre.x + 12 - width, 12.0,
+                       std::max(12.0, context.options.width - 12 - width));
+        for (const double y : {below, above, below + height + 2, above - height - 2}) {
+            corners.push_back({outer, y});
         }
     }
     for (const double y : {below, above}) {
         corners.push_back({card->x + 4, y});
         corners.push_back({card->x + card->width - width - 4, y});
     }
-    corners.push_back({right, middle});
-    corners.push_back({left, middle});
+    addSide(right);
+    addSide(left);
     for (const auto corner : corners) {
         if (const Rect rect{corner.x, corner.y, width, height}; tryReserve(rect)) {
             return rect;

@@ -59,9 +59,11 @@ void drawCompactClient(Drawing& drawing, const CardContext& context, const Topol
     std::erase_if(lines, [](const MessageLabel& line) { return line.text.empty(); });
     double base = caption.y + 11;
     for (const auto& line : std::span(lines).last(std::min(lines.size(), count))) {
-        drawing.add(
-            fitText(context.measure, {{caption.x, base}, line.text, line.color, 11}, caption.width),
-            target);
+        auto text =
+            fitText(context.measure, {{caption.x, base}, line.text, line.color, 11}, caption.width);
+        // The clients' links pass below the text.
+        drawing.add(RectItem{textBounds(context.measure, text).grown(1), 0, {ColorRole::Panel}});
+        drawing.add(std::move(text), target);
         base += nodeLineHeight;
     }
 }

@@ -329,7 +329,13 @@ private:
             const double distance = 9.0 * (along % 2 == 0 ? along / 2 : -(along + 1) / 2);
             message.share = std::clamp(ideal + distance / length, start, end);
             message.at = pointOf(message, message.share, aside);
-            if (m_canvas.tryReserve(Rect{message.at.x, message.at.y}.grown(numberedDotRadius))) {
+            // The place includes the arrowhead, without which the direction would be lost.
+            const auto tip = message.wire.direction();
+            const Rect place{message.at.x - numberedDotRadius + std::min(0.0, tip.x * headLength),
+                             message.at.y - numberedDotRadius + std::min(0.0, tip.y * headLength),
+                             2 * numberedDotRadius + std::abs(tip.x) * headLength,
+                             2 * numberedDotRadius + std::abs(tip.y) * headLength};
+            if (m_canvas.tryReserve(place)) {
                 return;
             }
         }
@@ -462,7 +468,7 @@ private:
             // The selected choice marks its whole link. The link's own target stays below.
             m_canvas.drawing.add(PathItem{message.wire.points, {color, 2.2}});
         }
-        if (!flight.held) {
+        if (!flight.held && message.number == 0) {
             add(message,
                 LineItem{pointAt(-message.radius() - tailLength),
                          message.at,

@@ -265,7 +265,11 @@ Rect walledArea(const LinkCanvas& wiring, const SideByNode& sides)
             return std::ranges::all_of(
                 sides, [&](const auto& each) { return lies(*wiring.layout.find(each.first)); });
         };
-        const auto strip = card.grown(4);
+        auto strip = card.grown(4);
+        if (const auto caption = wiring.layout.captions.find(client);
+            caption != wiring.layout.captions.end()) {
+            strip.width = std::max(strip.width, caption->second.rect.width);
+        }
         if (all([&](const Rect& other) { return other.y > strip.y + strip.height; })) {
             top = std::max(top, strip.y + strip.height);
         } else if (all([&](const Rect& other) { return other.y + other.height < strip.y; })) {
@@ -342,7 +346,7 @@ void labelWall(LinkCanvas& wiring, const std::vector<Point>& wall, bool hovered)
     for (std::size_t i = 2; i < wall.size(); ++i) {
         const auto& at = wall[i % 2 == 0 ? i / 2 : wall.size() - 1 - i / 2];
         const Rect plate{at.x - width / 2, at.y - 9, width, 18};
-        if (plate.x >= 10 && plate.y >= 10 && plate.x + width <= wiring.context.options.width - 10
+        if (plate.x >= 10 && plate.y >= wiring.context.options.toolbarHeight + 10 && plate.x + width <= wiring.context.options.width - 10
             && wiring.tryReserve(plate)) {
             wiring.drawing.add(
                 RectItem{plate, 9, {ColorRole::Panel}, true, {ColorRole::Bad, 1.3}, true}, target);

@@ -135,14 +135,15 @@ void ClusterToolbar::arrange()
     constexpr int moreWidth = 34;
     constexpr int minPadding = 12;
     constexpr int maxPadding = 26;
-    const int height = this->height() - margin;
+    constexpr int top = 3;
+    const int height = this->height() - top - 1;
     int room = width() - 2 * margin - moreWidth;
     if (m_trailing != nullptr) {
         const int needed = m_trailing->sizeHint()
                                .expandedTo(m_trailing->minimumSize())
                                .boundedTo(m_trailing->maximumSize())
                                .width();
-        m_trailing->setGeometry(width() - margin - needed, margin - 1, needed, height);
+        m_trailing->setGeometry(width() - margin - needed, top, needed, height);
         room -= needed + gap;
     }
     const auto textWidthOf = [](const QToolButton* button) {
@@ -163,11 +164,11 @@ void ClusterToolbar::arrange()
         const bool isShown = std::ranges::contains(shown, button);
         button->setVisible(isShown);
         if (isShown) {
-            button->setGeometry(x, margin - 1, textWidthOf(button) + padding, height);
+            button->setGeometry(x, top, textWidthOf(button) + padding, height);
             x += button->width() + gap;
         }
     }
-    m_more->setGeometry(x, margin - 1, moreWidth, height);
+    m_more->setGeometry(x, top, moreWidth, height);
 }
 
 bool ClusterToolbar::event(QEvent* event)

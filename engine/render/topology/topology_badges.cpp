@@ -116,7 +116,8 @@ private:
         using Side = NodeCaption::Side;
         const auto& layout = m_canvas.layout;
         const auto& card = *layout.find(node);
-        if (const auto found = layout.captions.find(node); found != layout.captions.end()) {
+        if (const auto found = layout.captions.find(node);
+            found != layout.captions.end() && gaugeSpaceOf(m_context.options, layout.size) == 0) {
             const auto& [rect, side] = found->second;
             const double before = side == Side::Right ? 0 : side == Side::Left ? 1 : 0.5;
             const double y = side == Side::Above

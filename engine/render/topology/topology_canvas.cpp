@@ -292,9 +292,8 @@ std::optional<Rect> LinkCanvas::reserveBeside(NodeId node, double width, double 
     if (layout.isDisc(node)) {
         // The outer side of a ring has no links, so no message covers a badge there.
         addSide(isOnRight ? right : left);
-        const double outer =
-            std::clamp(isOnRight ? centre.x - 12 : centre.x + 12 - width, 12.0,
-                       std::max(12.0, context.options.width - 12 - width));
+        const double outer = std::clamp(isOnRight ? centre.x - 12 : centre.x + 12 - width, 12.0,
+                                        std::max(12.0, context.options.width - 12 - width));
         for (const double y : {below, above, below + height + 2, above - height - 2}) {
             corners.push_back({outer, y});
         }

@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -119,6 +120,9 @@ using MessageKinds = std::map<std::string, MessageKind>;
 /// Draws the messages in flight as dots, with the labels that the options ask for. Returns the
 /// kinds that were drawn.
 MessageKinds drawMessagesInFlight(LinkCanvas&);
+
+/// Returns the links that have delivered a message within the options' trafficSpan.
+std::set<NodePair> linksWithTraffic(const LinkCanvas&);
 
 /// Draws the recent traffic of each link, and adds its kinds.
 void drawTraffic(LinkCanvas&, MessageKinds&);

@@ -45,7 +45,7 @@ public:
         if (m_isDimmed) {
             dimFrom(m_drawing, first);
         }
-        if (!m_isShared && !m_layout.hasDiscs) {
+        if (!m_isShared) {
             drawGauges();
         }
     }
@@ -234,7 +234,8 @@ private:
         const double x = align == Align::Left ? rect.x
             : align == Align::Right           ? rect.x + rect.width
                                               : rect.centre().x;
-        const auto count = static_cast<std::size_t>(rect.height / nodeLineHeight) - 1;
+        const double textHeight = rect.height - gaugeSpaceOf(m_context.options, m_layout.size);
+        const auto count = static_cast<std::size_t>(textHeight / nodeLineHeight) - 1;
         const bool isAbove = caption.side == Side::Above;
         const double roleBase = isAbove ? rect.y + rect.height - 5 : rect.y + 11;
         const bool hasRole = m_texts.isRoleCovered || !role.empty();
@@ -243,11 +244,16 @@ private:
         const double skipped = hasRole ? 1 : 0;
         writeFact({x, roleBase + nodeLineHeight * (isAbove ? 1 - lines - skipped : skipped)}, align,
                   rect.width, count);
+        const double used = (lines + skipped) * nodeLineHeight + 3;
+        m_gaugeArea = {rect.x,
+                       isAbove ? rect.y + rect.height - used - gaugeRowHeight + 3 : rect.y + used,
+                       rect.width, rect.height - textHeight};
     }
 
     void drawCardTexts()
     {
         const double room = m_right - m_left;
+        m_gaugeArea = {m_left, m_bottom - 1, room, m_rect.y + m_rect.height - m_bottom + 1};
         double base = m_rect.y + (m_layout.size == CardSize::Small ? 16.5 : 17.5);
         const double nameWidth = write({{m_left, base},
                                         m_texts.name,
@@ -277,10 +283,10 @@ private:
     void drawGauges()
     {
         const auto first = m_drawing.items.size();
-        Rect row{m_left, m_bottom - 1, m_right - m_left, gaugeRowHeight};
+        Rect row{m_gaugeArea.x, m_gaugeArea.y, m_gaugeArea.width, gaugeRowHeight};
         for (const auto& gauge : m_context.options.gauges) {
             if (gauge.node == m_node.id && !surroundsCards(gauge.kind)
-                && row.y + gaugeRowHeight <= m_rect.y + m_rect.height) {
+                && row.y + gaugeRowHeight <= m_gaugeArea.y + m_gaugeArea.height) {
                 drawGauge(m_drawing, gauge, row, m_hitTarget, m_context.measure);
                 row.y += gaugeRowHeight;
             }
@@ -302,6 +308,7 @@ private:
     double m_left; ///< the left and right edges of a card's texts
     double m_right;
     double m_bottom; ///< the bottom of a card's texts; gauges are drawn below it
+    Rect m_gaugeArea{}; ///< known after the texts are drawn
 };
 
 } // namespace
@@ -336,7 +343,7 @@ void drawCardHalo(Drawing& drawing, const CardContext& context, const TopologyLa
     if (isHighlighted || isHovered || options.selected == node) {
         // The halo is wide and pale, so that nobody takes it for a timer's ring.
         const Stroke halo{isHighlighted ? ColorRole::Cursor : ColorRole::Calm, 8, Dash::Solid,
-                          isHighlighted || options.selected == node ? 0.36 : 0.16};
+                          isHighlighted || options.selected == node ? 0.3 : 0.15};
         drawing.add(RectItem{layout.find(node)->grown(4),
                              cornerRadiusOf(layout, node) + 4,
                              {},

@@ -381,22 +381,27 @@ std::optional<CardArrangement> seatAsDiscs(const MemberRows& cast, const Rect& a
 {
     constexpr std::size_t maxCaptioned = 12;
     const auto& staging = stagingOf(options.vocabulary);
-    if (!cast.rows.empty() || !cast.hasShortNames || staging.gaugesOnCards > 0
+    if (!cast.rows.empty() || !cast.hasShortNames || staging.gaugesOnCards > 1
         || cast.members.size() > maxCaptioned) {
         return std::nullopt;
     }
     // A caption has lines for the role and the fact, and a button needs a little more than a line.
-    const double height = (cast.isSilent ? 3 : 2) * nodeLineHeight + 4;
+    const double gauges = gaugeSpaceOf(options, CardSize::Large);
+    const int lines = gauges > 0 && !staging.shows("facts") ? 1 : cast.isSilent ? 3 : 2;
+    const double height = lines * nodeLineHeight + 4 + gauges;
     std::optional<CaptionedDiscs> best;
     for (const auto& [diameter, width] : {std::pair(62.0, 104.0), {54.0, 104.0}, {54.0, 88.0}}) {
-        auto found = layOutDiscs(area, diameter, {width + (cast.isSilent ? 36 : 0), height},
-                                 cast.members.size(), apart);
+        const double widened = std::max(width + (cast.isSilent ? 36 : 0), gauges > 0 ? 116.0 : 0);
+        auto found = layOutDiscs(area, diameter, {widened, height}, cast.members.size(), apart);
         if (found && (!best || found->rating(apart) > best->rating(apart))) {
             best = std::move(found);
         }
         if (best && best->rating(apart) >= apart) {
             break;
         }
+    }
+    if (best && gauges > 0 && best->rating(apart) < apart / 2) {
+        return std::nullopt; // a card holds a gauge in less space
     }
     return best.transform([](CaptionedDiscs& discs) {
         return CardArrangement{.size = CardSize::Large,

@@ -59,7 +59,15 @@ public:
         for (auto& [pair, link] : m_links) {
             link.isUsual = true;
         }
-        ofClients(exchanges);
+        // At real-time speed, a client's newest request changes with every frame.
+        if (m_context.options.trafficSpan <= Duration{}) {
+            ofClients(exchanges);
+        }
+        for (const auto& pair : linksWithTraffic(m_canvas)) {
+            if (!isClient(pair.first)) {
+                m_links[pair];
+            }
+        }
         for (const auto& link : m_context.state.links) {
             const auto pair = pairOf(link.from, link.to);
             if (!isClient(pair.first) && m_canvas.representativeOf(pair.second) == pair.second) {
@@ -310,7 +318,7 @@ private:
     [[nodiscard]] std::array<bool, 2> arrowheads() const
     {
         auto heads = m_facts.carries;
-        if (heads[0] && heads[1]) {
+        if ((heads[0] && heads[1]) || m_canvas.context.options.trafficSpan > Duration{}) {
             return heads;
         }
         for (const auto& flight : m_canvas.context.state.flights) {

@@ -26,6 +26,14 @@ public:
             return;
         }
         const auto& options = m_canvas.context.options;
+        // At real-time speed, the crosses of one link would merge into a smear.
+        if (options.trafficSpan > Duration{}
+            && !m_fallen
+                    .insert({m_canvas.representativeOf(drop.node),
+                             m_canvas.representativeOf(drop.peer)})
+                    .second) {
+            return;
+        }
         const auto now = options.momentOfMessages(m_canvas.context.state).now;
         const auto age = static_cast<double>((now - drop.at).count())
             / static_cast<double>(options.lostMessageLifetime.count());

@@ -112,6 +112,17 @@ bool isReplyMessage(const trace::Trace& trace, EventId send)
                                   &node::RoundCard::request);
 }
 
+std::set<NodePair> linksWithTraffic(const LinkCanvas& canvas)
+{
+    std::set<NodePair> links;
+    if (canvas.trace != nullptr && canvas.context.options.trafficSpan > Duration{}) {
+        for (const auto& [ends, link] : recentTrafficOf(canvas)) {
+            links.insert(pairOf(ends.first, ends.second));
+        }
+    }
+    return links;
+}
+
 void drawTraffic(LinkCanvas& canvas, MessageKinds& kinds)
 {
     const auto& options = canvas.context.options;

@@ -346,8 +346,8 @@ void labelWall(LinkCanvas& wiring, const std::vector<Point>& wall, bool hovered)
     for (std::size_t i = 2; i < wall.size(); ++i) {
         const auto& at = wall[i % 2 == 0 ? i / 2 : wall.size() - 1 - i / 2];
         const Rect plate{at.x - width / 2, at.y - 9, width, 18};
-        if (plate.x >= 10 && plate.y >= wiring.context.options.toolbarHeight + 10 && plate.x + width <= wiring.context.options.width - 10
-            && wiring.tryReserve(plate)) {
+        if (plate.x >= 10 && plate.y >= wiring.context.options.toolbarHeight + 10
+            && plate.x + width <= wiring.context.options.width - 10 && wiring.tryReserve(plate)) {
             wiring.drawing.add(
                 RectItem{plate, 9, {ColorRole::Panel}, true, {ColorRole::Bad, 1.3}, true}, target);
             wiring.drawing.add(TextItem{{at.x, at.y + 3.7},

@@ -99,7 +99,7 @@ void Topology::drawForegroundAt(Instant now)
     const auto before = std::exchange(
         m_foreground, m_shown->picture->foregroundAt(now, replay ? replay->now : now));
     auto& items = m_drawing->items;
-    items.erase(items.begin() + std::ssize(m_shown->picture->background().items), items.end());
+    items.resize(m_shown->picture->background().items.size());
     items.insert(items.end(), m_foreground.items.begin(), m_foreground.items.end());
     update(common::theme::damageBetween(before, m_foreground) - m_board->geometry());
 }

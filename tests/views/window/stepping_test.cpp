@@ -224,9 +224,7 @@ TEST_F(ManualStepping, KeysElectALeaderAndUndoTakesBackOneChoice)
         settle();
     }
     EXPECT_EQ(listedChoices(), before);
-    EXPECT_TRUE(std::ranges::any_of(window().findChildren<QLabel*>(), [](const QLabel* label) {
-        return label->isVisible() && label->text() == "Manual stepping: pick the next event";
-    }));
+    EXPECT_TRUE(window().actions()["byHand"]->isChecked());
 }
 
 TEST_F(ManualStepping, LetterKeysWorkOnNonLatinLayouts)

@@ -85,6 +85,8 @@ ChoiceListView::ChoiceListView(const common::theme::Theme& theme, common::run::R
     , m_lines(new QVBoxLayout(m_sheet))
     , m_maxRowsOfGroup(rowsAtOnce)
 {
+    m_lines->setContentsMargins(0, 0, 0, 0);
+    m_lines->setSpacing(0);
     setWidget(m_sheet);
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
@@ -152,7 +154,7 @@ void ChoiceListView::refresh()
 void ChoiceListView::showSelection()
 {
     const auto& state = m_stepper.state();
-    ChoiceSheet::Highlight highlight{.gap = m_previewGap};
+    ChoiceSheet::Highlight highlight{.gap = m_previewGap, .indent = ChoiceRow::textIndent()};
     for (const auto& [row, line] : m_shown) {
         const auto* preview = state.previewOf(row->index());
         const bool isHighlighted = row->index() == state.highlighted();
@@ -164,11 +166,11 @@ void ChoiceListView::showSelection()
             row->setButtons(m_commands.makeButtons(*row));
         }
         row->showButtons(offersButtons);
-        if (isHighlighted && (!row->isChip() || showsPreview())) {
+        if (isHighlighted && !row->isChip()) {
             highlight.line = line;
-            highlight.indent = row->isChip() ? Space::small : ChoiceRow::textIndent();
         }
     }
+    m_showsPreview = m_previewGap > 0 && highlight.line;
     if (const auto* preview = state.previewOf(state.selected());
         preview != nullptr && showsPreview()) {
         const bool violates = !preview->violations.empty();
@@ -240,17 +242,22 @@ void ChoiceListView::rebuild()
         nothing->setWordWrap(true);
         m_lines->addWidget(nothing);
     }
-    int heightWithPreviews = 0;
+    int height = 0;
     for (int i = 0; i < m_lines->count(); ++i) {
         // Show the new lines now. Otherwise the list would be empty for one frame.
         auto* line = m_lines->itemAt(i)->widget();
         line->show();
-        heightWithPreviews += line->sizeHint().height() + m_sheet->previewHeight();
+        height += line->sizeHint().height();
     }
-    const bool hasRoom = heightWithPreviews <= contentsRect().height();
+    const auto rows =
+        std::ranges::count(m_shown, false, [](const auto& each) { return each.row->isChip(); });
+    const bool hasRoom = height + rows * m_sheet->previewHeight() <= contentsRect().height();
     m_previewGap = m_isPresented && hasRoom ? m_sheet->previewHeight() : 0;
-    m_lines->setSpacing(m_previewGap);
-    m_lines->setContentsMargins(0, 0, 0, m_previewGap);
+    for (const auto& [row, line] : m_shown) {
+        if (m_previewGap > 0 && !row->isChip()) {
+            m_lines->insertSpacing(m_lines->indexOf(line) + 1, m_previewGap);
+        }
+    }
     m_lines->addStretch(1);
 }
 
@@ -353,13 +360,18 @@ void ChoiceListView::addHeading(const session::ChoiceGroup& group,
     m_lines->addWidget(heading);
 }
 
-/// Adds a line of the list in which the widgets wrap as words do.
+/// Adds a line of the list in which the widgets wrap as words do. The first widget stands alone if
+/// the others then fit into one row.
 void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widgets)
 {
     auto* rows = new QVBoxLayout(&line);
     const bool isSetOff = !m_isPresented && m_lines->count() > 0;
     rows->setContentsMargins(Space::small, isSetOff ? Space::small : 2, Space::tight, 1);
-    rows->setSpacing(Space::tight);
+    rows->setSpacing(2);
+    int widthOfOthers = -Space::tight;
+    for (const auto* widget : std::span(widgets).subspan(1)) {
+        widthOfOthers += widget->sizeHint().width() + Space::tight;
+    }
     QHBoxLayout* row = nullptr;
     int room = 0;
     for (auto* widget : widgets) {
@@ -375,6 +387,9 @@ void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widg
         widget->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
         row->insertWidget(row->count() - 1, widget);
         room -= needed + Space::tight;
+        if (widget == widgets.front() && widthOfOthers > room && widthOfOthers <= usableWidth()) {
+            room = 0;
+        }
     }
     m_lines->addWidget(&line);
 }

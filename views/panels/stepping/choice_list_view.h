@@ -27,9 +27,9 @@ public:
     /// A presentation has large sentences, and no headings above them.
     void setPresented(bool presented);
 
-    /// Whether the list itself shows the preview. A presentation does that if each line has room
-    /// for a preview below it.
-    [[nodiscard]] bool showsPreview() const { return m_previewGap > 0; }
+    /// Whether the list itself shows the preview. A presentation does that for a row, if each row
+    /// has room for a preview below it.
+    [[nodiscard]] bool showsPreview() const { return m_showsPreview; }
 
     void showAllRequests();
 
@@ -77,6 +77,7 @@ private:
     std::size_t m_maxRowsOfGroup;
     std::size_t m_keptInView = 0; ///< the selected entry, apart from hovering
     int m_previewGap = 0;
+    bool m_showsPreview = false;
     bool m_isPresented = false;
     bool m_wasClicked = false; ///< true from a click with the mouse until the next list is shown
 };

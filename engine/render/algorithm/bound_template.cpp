@@ -76,12 +76,23 @@ private:
 
     [[nodiscard]] std::string listText(const TemplateValue& value, std::string_view name) const
     {
-        const auto shown = value.count > value.items.size() && value.items.size() > 1
-            ? value.items.size() - 1
-            : value.items.size();
+        std::vector<std::string> items;
+        items.reserve(value.items.size());
+        for (const auto& item : value.items) {
+            items.push_back(itemText(item, name));
+        }
+        const bool repeats =
+            items.size() > 1 && std::ranges::count(items, items[0]) == std::ssize(items);
+        if (repeats && value.count == items.size()) {
+            return items[0] + " "
+                + fillPlaceholders(m_vocabulary.times, {std::to_string(value.count)});
+        }
+        const auto shown = repeats                           ? 1
+            : value.count > items.size() && items.size() > 1 ? items.size() - 1
+                                                             : items.size();
         std::string text;
         for (std::size_t i = 0; i < shown; ++i) {
-            const auto item = itemText(value.items[i], name);
+            const auto& item = items[i];
             if (i == 0 || m_lists == Lists::Compact) {
                 text += (i > 0 ? " " : "") + item;
             } else {

@@ -58,6 +58,7 @@ TEST_F(RepairedLog, TemplatesReadTheLogsChanges)
     EXPECT_EQ(filled("{discarded}"), "a=1, b=2 and 2 more");
     EXPECT_EQ(filled("{discarded.size}: {discarded.from}-{discarded.to}"), "4: 2-5");
     EXPECT_EQ(filled("{discarded.0.term} {discarded.last}"), "1 d=4");
+    EXPECT_EQ(filled("{discarded.term}"), "1 and 3 more");
     EXPECT_EQ(filled("{appended.term} {message.entries.term}"), "2 2");
 }
 
@@ -92,6 +93,7 @@ TEST_F(RepairedLog, TheBoxNamesTheLossAlsoUnderLoad)
     const auto label = labelOfStep(*run.trace, steps[0], {.changes = &changes}, {});
     ASSERT_FALSE(label.texts.empty());
     EXPECT_THAT(label.texts[0].text, testing::HasSubstr("a=1"));
+    EXPECT_THAT(label.texts.back().text, testing::HasSubstr("no-op"));
     EXPECT_EQ(label.color, ColorRole::Bad);
     EXPECT_FALSE(labelOfStep(*run.trace, steps[0], {.isBackground = true}, {}).texts.empty());
 }

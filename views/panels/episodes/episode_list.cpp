@@ -514,10 +514,13 @@ void EpisodeList::markCurrent()
     for (std::size_t i = 0; i < std::min(m_shown->entries.size(), m_rows.size()); ++i) {
         const auto* episode = episodeOf(i);
         const auto& about = m_run.trace()->about();
-        // The start of a run is no news, so its row shows its links only when it is selected.
-        const bool isCurrent = i == current
-            && (episode == nullptr || episode->kind != explain::episodes::EpisodeKind::Start
-                || m_run.selection().episode());
+        // The start of a run is no news, nor is an episode that decisive steps have followed. Such
+        // a row shows its links only when it is selected, unless it is a fault.
+        using explain::episodes::EpisodeKind;
+        const bool isPast = episode != nullptr && incidentOf(i) == nullptr
+            && (episode->kind == EpisodeKind::Start
+                || (episode->kind != EpisodeKind::Fault && !m_gaps[i + 1]->lines().empty()));
+        const bool isCurrent = i == current && (!isPast || m_run.selection().episode());
         const bool hasEvents = isCurrent && episode != nullptr && !episode->dropped;
         m_rows[i]->setCurrent(isCurrent,
                               {hasEvents && trace::capabilitiesOf(about).seesRequests,

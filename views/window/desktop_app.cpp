@@ -198,8 +198,12 @@ void DesktopApp::replaceWindow()
     const bool isRescaled = requestedScale() != m_magnifier.factor();
     m_magnifier.setFactor(requestedScale());
     const auto old = std::move(m_window);
+    const bool wasActive = old->isActiveWindow();
     makeWindow();
     m_window->restoreFrom(*old, isRescaled);
+    if (wasActive) {
+        m_window->activateWindow(); // Shortcuts only work in the active window.
+    }
 }
 
 QString DesktopApp::fileToOpen() const

@@ -93,16 +93,17 @@ constexpr node::RuleRow followerRules[] = {
      "{node} refuses an append from {from}, because its entry {message.prevLogIndex} has term {1}, "
      "not {message.prevLogTerm}.",
      "", "noConsistencyCheck"},
-    decisive(Loss,
-             {"dropsConflict", "An existing entry conflicts with a new one: truncate the log.",
-              "The leader has all committed entries, so the removed ones were uncommitted. Entries "
-              "conflict if they have the same index but different terms. Without a conflict, keep "
-              "the log: the message may be late.",
-              "Ongaro 2014, §3.5",
-              "{?discarded.size=1}{node} discards {discarded}, because it conflicts with the "
-              "leader's entry {1}. The discarded entry has term {2}. | {node} discards {discarded} "
-              "from entry {1} on, because they conflict with the leader's log. | {node} discards "
-              "its log from entry {1} on, because that entry conflicts with the leader's."}),
+    decisive(
+        Loss,
+        {"dropsConflict", "An existing entry conflicts with a new one: truncate the log.",
+         "The leader has all committed entries, so the removed ones were uncommitted. Entries "
+         "conflict if they have the same index but different terms. Without a conflict, keep the "
+         "log: the message may be late.",
+         "Ongaro 2014, §3.5",
+         "{?discarded.size=1}{node} discards {discarded}, because it conflicts with the leader's "
+         "entry {1}. The discarded entry has term {2}. | {node} discards entries {1} to "
+         "{discarded.to} ({discarded}), because entry {1} conflicts with the leader's. | {node} "
+         "discards its log from entry {1} on, because that entry conflicts with the leader's."}),
     {"storesEntries", "The logs match: persist new entries, then acknowledge.",
      "The leader counts this copy, so it must survive a crash. In Appended(term, success, index), "
      "index is prevLogIndex plus the number of entries; in a refusal, prevLogIndex.",
@@ -144,14 +145,16 @@ constexpr node::RuleRow leaderRules[] = {
      "but stays above matchIndex.",
      "Ongaro 2014, §3.5",
      "{node} goes back to entry {1} for {from}, whose log did not match at entry {message.index}."},
-    decisive(Usual,
-             {"commits", "A majority has an entry of this term: commit up to it.",
-              "Every later leader needs a vote from that majority. Count the leader's persisted "
-              "copy, and each matchIndex that has reached the entry.",
-              "Ongaro 2014, §3.6.2",
-              "{node} commits {committed}, because a majority has stored entry {1}. That entry is "
-              "from the current term {2}. | {node} commits up to entry {1}, because a majority has "
-              "stored that entry."}),
+    decisive(
+        Usual,
+        {"commits", "A majority has an entry of this term: commit up to it.",
+         "Every later leader needs a vote from that majority. Count the leader's persisted copy, "
+         "and each matchIndex that has reached the entry.",
+         "Ongaro 2014, §3.6.2",
+         "{?committed.size=1}{node} commits {committed}, because a majority has stored entry {1}. "
+         "That entry is from the current term {2}. | {node} commits entries {committed.from} to "
+         "{1} ({committed}), because a majority has stored entry {1} of term {2}. | {node} commits "
+         "up to entry {1}, because a majority has stored that entry."}),
     {"waitsForOwnTerm", "A majority has only an older entry: do not commit yet.",
      "A candidate with a higher last term could still overwrite the entry.", "Ongaro 2014, §3.6.2",
      "{node} does not commit {after.log[1]} yet, because entry {1} is from the earlier term {2}. A "

@@ -13,6 +13,8 @@ std::vector<node::WordsCard> milestoneCards()
         {"isDeposed", "", "steps down"},
         {"stepsDown", "", "steps down"},
         {"retires", "", "steps down"},
+        {"dropsConflict", "", "{?appended.size=1}discards {discarded}, stores {appended}",
+         Voice::Refusal},
         {"dropsConflict", "", "discards {discarded}", Voice::Refusal},
         {"dropsConflict", "", "discards from {1}", Voice::Refusal},
         {"stepsBack", "", "back to entry {1}"},

@@ -77,7 +77,7 @@ void describeData(node::Pictures& pictures)
         {"Commit", "", "Commit", Voice::Consent},
         {"Abort", "", "Abort"},
         {"Ack", "damaged", "damage: wrong heuristic decision"},
-        {"Ack", "", "confirmed"},
+        {"Ack", "", "ack"},
         {"AskDecision", "", "what was decided?"},
         {"Uncertain", "", "I do not know"},
         {"AskState", "", "what do you know?"},

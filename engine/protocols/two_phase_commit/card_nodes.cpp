@@ -7,13 +7,15 @@ std::vector<node::WordsCard> milestoneCards()
 {
     using node::Voice;
     std::vector<node::WordsCard> cards{
-        {"begins", "", "begins T{1}"},
-        {"reruns", "", "retries as T{2}"},
         {"votesYes", "", "T{1}: in doubt"},
         {"votesYesUnsafely", "", "T{1}: in doubt"},
         {"votesReadOnly", "", "T{1}: read-only"},
         {"votesNo", "", "T{1}: no", Voice::Refusal},
-        {"asksInDoubt", "", "still in doubt"},
+        {"asksInDoubt", "", "in doubt: asks {2}"},
+        {"tellsDecision", "", "{?2}says commit", Voice::Consent},
+        {"tellsDecision", "", "says abort", Voice::Refusal},
+        {"acceptsLateDecision", "", "{?2}already committed"},
+        {"acceptsLateDecision", "", "already aborted"},
         {"preCommits", "", "T{1}: pre-commit"},
         {"spreadsPreCommit", "", "T{1}: pre-commit"},
         {"becomesCommittable", "", "pre-committed"},

@@ -1,6 +1,7 @@
 #include "engine/explain/episodes/decision_tracker.h"
 
 #include "engine/faults/actions/stored_act.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>
@@ -81,7 +82,6 @@ void DecisionTracker::handleEvent(EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Act) {
         collectUpTo(id);
-        m_repeated.clear();
         handleAct(event);
     } else if (event.kind == trace::Kind::Request && !event.cause && !m_isUnderLoad) {
         // No action has sent this request, so it comes from a client of real nodes.
@@ -100,6 +100,10 @@ void DecisionTracker::handleEvent(EventId id, const trace::Event& event)
 void DecisionTracker::handleAct(const trace::Event& event)
 {
     const auto act = faults::actions::parseActEvent(event);
+    // What follows a repair still belongs to the fault. Any other action starts new lines.
+    if (!act || roleOf(verbOf(*act)) != faults::actions::VerbRole::EndsFault) {
+        m_repeated.clear();
+    }
     if (const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr) {
         const auto setting =
             std::ranges::find(load->settings, "duration", &faults::actions::Setting::key);

@@ -100,6 +100,18 @@ TEST(DecisiveSteps, UnderLoadOnlyTheUnusualOnesAreListedAndMarked)
     }));
 }
 
+TEST(DecisiveSteps, TheRepeatsDuringOneFaultAreOneLine)
+{
+    const ReportedRun run(
+        "cluster two_phase_commit clients=16\nload loop=open rate=100/s keys=300\n"
+        "run 1s\ncrash p1 for 500ms\nrun 2s\n");
+    const auto& steps = run.story.decisions.listed;
+    const auto uses = run.trace().marks().rules().count("abortsOnSilence", run.story.last);
+    ASSERT_GT(uses, 1U);
+    ASSERT_EQ(std::ranges::count(steps, "abortsOnSilence", &DecisiveStep::name), 1);
+    EXPECT_EQ(std::ranges::find(steps, "abortsOnSilence", &DecisiveStep::name)->count, uses);
+}
+
 TEST(DecisiveSteps, UsualOnesReturnWithTheFirstRequestAfterALoad)
 {
     const ReportedRun run("cluster raft\nload rate=50/s for 1s\nrun 2s\nrequest put z 7\nrun 1s\n");

@@ -12,6 +12,8 @@
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include <algorithm>
 
 namespace lightcone::render {
@@ -405,7 +407,7 @@ std::string sequenceLabelOf(const trace::Trace& trace, EventId id)
         // A label such as "yes" needs its type, because no round or colour explains the arrow.
         auto label = labelOf(trace, id, english).text;
         const bool lacksType = event.payload && !isClient(event.node) && !isClient(event.peer)
-            && !label.contains(event.payload->name());
+            && !boost::icontains(label, event.payload->name());
         return lacksType ? std::string(event.payload->name()) + ": " + label : label;
     }
     case Kind::Request:

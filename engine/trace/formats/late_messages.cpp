@@ -8,8 +8,8 @@ bool LateMessageFinder::read(EventId id)
 {
     const auto& trace = *m_trace;
     const auto& event = trace[id];
-    if (event.kind == Kind::Crash) {
-        m_crashes[event.node] = id;
+    if (event.kind == Kind::Crash || event.kind == Kind::Restart) {
+        (event.kind == Kind::Crash ? m_crashes : m_restarts)[event.node] = id;
     }
     const auto message = event.cause;
     if ((event.kind != Kind::Deliver && event.kind != Kind::Drop) || !message
@@ -24,7 +24,8 @@ bool LateMessageFinder::read(EventId id)
     const bool isOvertaken = isLater(received)
         && (trace[received].node == sent.node || trace[received].tag != sent.tag
             || trace[received].detail != sent.detail);
-    const bool isLate = isOvertaken || isLater(m_answered) || m_crashes[sent.node] > message;
+    const bool isLate = isOvertaken || isLater(m_answered) || m_crashes[sent.node] > message
+        || m_restarts[sent.peer] > message;
     if (event.kind == Kind::Deliver) {
         received = std::max(received, message);
         if (sent.cause && trace[sent.cause].kind == Kind::Deliver) {

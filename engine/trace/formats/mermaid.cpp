@@ -171,21 +171,25 @@ private:
             note(event.node,
                  fmt::format("{} to {} leaves now{}: {}", isCopy ? "a copy" : "a message",
                              m_formatter.name(event.peer),
-                             trace[end].kind == Kind::Deliver ? ", and arrives late" : "",
+                             trace[end].kind == Kind::Deliver ? ", and arrives late"
+                                                              : ", and is lost later",
                              messageText(id, event)));
         }
     }
 
     void arrival(EventId id, const Event& event)
     {
-        const auto text = messageText(id, event) + (m_late.contains(event.cause) ? " (late)" : "");
+        const bool isLate = m_late.contains(event.cause);
+        const auto text = messageText(id, event);
         if (event.kind == Kind::Drop) {
             arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
-                  fmt::format("{} ({})", text, lossText(event, m_formatter)));
+                  fmt::format("{} ({}{})", text, isLate ? "late, and " : "",
+                              lossText(event, m_formatter)));
         } else if (isInferred(*m_excerpt->trace, id)) {
-            arrow(event.peer, "-->>", event.node, text + " (inferred)");
+            arrow(event.peer, "-->>", event.node,
+                  text + (isLate ? " (late, inferred)" : " (inferred)"));
         } else {
-            arrow(event.peer, "->>", event.node, text);
+            arrow(event.peer, "->>", event.node, text + (isLate ? " (late)" : ""));
         }
     }
 

@@ -54,7 +54,7 @@ TEST(MermaidOfARun, ShowsWhenALateMessageLeft)
     };
     const auto leaves =
         firstLine(AllOf(HasSubstr("Note over n1:"), HasSubstr("Accept"), HasSubstr("plum")));
-    const auto rivalBegins = firstLine(HasSubstr("pear"));
+    const auto rivalBegins = firstLine(HasSubstr("Prepare 3"));
     const auto arrives =
         firstLine(AllOf(HasSubstr("n1->>n2"), HasSubstr("plum"), HasSubstr("late")));
     EXPECT_LT(leaves, rivalBegins);
@@ -64,6 +64,18 @@ TEST(MermaidOfARun, ShowsWhenALateMessageLeft)
                 testing::Each(testing::Not(
                     testing::AnyOf(HasSubstr("unrule"), HasSubstr("rule hold"), HasSubstr("decree"),
                                    AllOf(HasSubstr("Prepare"), HasSubstr("late"))))));
+}
+
+TEST(MermaidOfARun, MarksAMessageThatLeftBeforeItsReceiverRestarted)
+{
+    const auto run = test::recordText("cluster raft nodes=3 preVote=false\nrun 1ms\ncrash n2\n"
+                                      "fire n1 election\nfire n1 disk\nrestart n2\n"
+                                      "deliver RequestVote from n1 to n3\n"
+                                      "deliver RequestVote from n1 to n2\nstop\n");
+    const auto lines = mermaidLinesOf(*run.trace);
+    EXPECT_THAT(lines, testing::Contains(AllOf(HasSubstr("n1->>n2"), HasSubstr("late"))));
+    EXPECT_THAT(lines,
+                testing::Contains(AllOf(HasSubstr("n1->>n3"), testing::Not(HasSubstr("late")))));
 }
 
 TEST(MermaidOfARun, HasAnArrowForACopyInFlight)

@@ -161,7 +161,12 @@ private:
         }
         const double nextLeft = row.right + 4 * PlacedRow::letterWidth;
         for (const auto& cut : row.cutArrows) {
-            m_layout.arrows[cut.arrow].push_back({nextLeft, cut.y});
+            // An arrow that passes many rows is one level line through all of them.
+            auto& path = m_layout.arrows[cut.arrow];
+            if (path[path.size() - 2].y == cut.y) {
+                path.pop_back();
+            }
+            path.push_back({nextLeft, cut.y});
         }
         beginRow(step, nextLeft);
     }

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 namespace lightcone::render {
 namespace {
@@ -197,16 +198,30 @@ void DiagramPainter::paintBackground(Drawing& drawing) const
     }
 }
 
-void DiagramPainter::paintForeground(Drawing& drawing) const
+void DiagramPainter::paintArrows(Drawing& drawing) const
 {
+    // Of the arrows that pass a whole row of a figure on one line, only one would be visible.
+    std::set<double> passingHeights;
+    const auto isHidden = [&](const ArrowPath& path) {
+        const auto next =
+            std::ranges::lower_bound(path, m_view.left - m_view.offset, {}, &Point::x);
+        return m_geometry.isFigure() && next != path.begin() && next != path.end()
+            && next->x + m_view.offset > m_view.right && !passingHeights.insert(next->y).second;
+    };
     for (const bool isProminent : {false, true}) {
         for (std::size_t i = 0; i < m_diagram.arrows.size(); ++i) {
             const auto& arrow = m_diagram.arrows[i];
-            if ((arrow.prominence == Prominence::Normal && arrow.stroke.width > 1) == isProminent) {
+            if ((arrow.prominence == Prominence::Normal && arrow.stroke.width > 1) == isProminent
+                && !isHidden(m_layout.arrows[i])) {
                 paintArrow(drawing, arrow, m_layout.arrows[i]);
             }
         }
     }
+}
+
+void DiagramPainter::paintForeground(Drawing& drawing) const
+{
+    paintArrows(drawing);
     for (std::size_t i = 0; i < m_diagram.steps.size(); ++i) {
         if (const auto& step = m_diagram.steps[i]; step.lane && showsLane(*step.lane)) {
             paintStep(drawing, step, m_layout.steps[i], m_view, m_measure);
@@ -400,15 +415,16 @@ void DiagramPainter::paintRoundLabel(Drawing& drawing, const DiagramRound& round
         }
         return fits ? width : 0;
     };
+    // In the window, a caption may still appear, and must not move the title.
+    const bool hasLineBelow = rows.hasTwoLines && !(m_geometry.isFigure() && round.result.empty());
     const double titleWidth = tryAdd(fitText(m_measure,
-                                             {{x, y - (rows.hasTwoLines ? 19 : 5)},
+                                             {{x, y - (hasLineBelow ? 19 : 5)},
                                               round.title,
                                               round.color,
                                               m_geometry.roundTitleSize(),
                                               Typeface::UiBold},
                                              room));
-    // A bracket that continues from the previous row of a figure repeats only its title.
-    if (titleWidth == 0 || (m_geometry.isFigure() && left < m_view.left - 1)) {
+    if (titleWidth == 0) {
         return;
     }
     const double indent = rows.hasTwoLines ? 0 : titleWidth + 8;

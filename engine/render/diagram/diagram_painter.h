@@ -28,6 +28,7 @@ public:
 private:
     [[nodiscard]] bool isInside(double left, double right) const;
     [[nodiscard]] bool showsLane(std::size_t lane) const;
+    void paintArrows(Drawing&) const;
     void paintArrow(Drawing&, const DiagramArrow&, const ArrowPath&) const;
     void paintNetworkFault(Drawing&, const DiagramStep&, const PlacedStep&) const;
     void paintChoices(Drawing&) const;

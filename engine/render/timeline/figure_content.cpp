@@ -121,6 +121,45 @@ std::vector<std::optional<std::size_t>> keepFlagged(std::vector<Element>& elemen
     return indices;
 }
 
+/// Removes the exchanges of routine messages that change nothing, unless the figure has no others.
+/// Returns true if it has removed any.
+bool removeIdleExchanges(MessageDiagram& diagram, const TimelineFrame& frame)
+{
+    auto& steps = diagram.steps;
+    const auto isIdle = [&](const DiagramStep& step) {
+        const auto reason = frame.trace.reasons().find(step.event);
+        return (reason && reason->kind == node::Reason::Kind::Ignores)
+            || std::ranges::all_of(step.texts, [](const StepText& text) {
+                   return text.hitTarget.kind == HitTarget::Kind::Message;
+               });
+    };
+    // An arrow is listed before the arrows that it causes, so one backward pass follows each chain.
+    std::vector<bool> keepsArrow(diagram.arrows.size());
+    std::vector<bool> sendsKeptArrow(steps.size());
+    for (auto i = diagram.arrows.size(); i-- > 0;) {
+        const auto& arrow = diagram.arrows[i];
+        keepsArrow[i] = voiceOf(frame.trace, arrow.hitTarget.event) != node::Voice::Routine
+            || !arrow.rounds.empty()
+            || (arrow.target && (sendsKeptArrow[*arrow.target] || !isIdle(steps[*arrow.target])));
+        if (keepsArrow[i] && arrow.source) {
+            sendsKeptArrow[*arrow.source] = true;
+        }
+    }
+    if (!std::ranges::contains(keepsArrow, true) || !std::ranges::contains(keepsArrow, false)) {
+        return false;
+    }
+    for (std::size_t i = 0; i < keepsArrow.size(); ++i) {
+        for (const auto step : {diagram.arrows[i].source, diagram.arrows[i].target}) {
+            if (!keepsArrow[i] && step && !sendsKeptArrow[*step] && !steps[*step].icon
+                && isIdle(steps[*step])) {
+                steps[*step].texts.clear();
+            }
+        }
+    }
+    keepFlagged(diagram.arrows, keepsArrow);
+    return true;
+}
+
 /// Removes the rounds without arrows, and the steps that have neither a label nor an arrow.
 void removeEmptyParts(MessageDiagram& diagram, const TimelineFrame& frame)
 {
@@ -204,8 +243,13 @@ std::optional<FigureContent> contentOfFirstEvents(const TimelineIndex& index,
     const TimelineFrame frame(index, scale, content.options, measure, figure.last);
     content.diagram = diagramOfEvents(frame, chosen.events, rows.count > 0);
     removeIrrelevantArrows(content.diagram);
-    removeEmptyParts(content.diagram, frame);
     const bool isManual = isSteppedManually(frame.trace, first, chosen.events.back());
+    // A user who steps, a filter and a lesson may each be about just these messages.
+    if (!isManual && !frame.isDimmingActive() && !frame.options.vocabulary.staging) {
+        content.omitsRoutineMessages = removeIdleExchanges(content.diagram, frame);
+    }
+    summarizeNetworkFaults(content.diagram, frame);
+    removeEmptyParts(content.diagram, frame);
     content.showsTimes = !isManual && trace::capabilitiesOf(frame.trace.about()).seesTimes
         && frame.staging.shows("timers");
     addIdleTime(content, frame, isManual);

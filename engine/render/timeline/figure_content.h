@@ -18,6 +18,11 @@ struct FigureContent
 std::optional<FigureContent> figureContentOf(const TimelineIndex&, const StepFigure&,
                                              const TimelineOptions&, const TextMeasure&);
 
+/// Names the sides of each partition in one step, instead of counting its links in several. Takes
+/// the labels off the other steps of that partition, and off those of message rules, whose effects
+/// the arrows show.
+void summarizeNetworkFaults(MessageDiagram&, const TimelineFrame&);
+
 /// Returns the key to the symbols that the figure uses, in lines of at most that width. The drawing
 /// is empty if the figure needs no key.
 Drawing drawFigureKey(const FigureContent&, double width, const TextMeasure&);

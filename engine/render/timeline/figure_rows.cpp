@@ -17,7 +17,7 @@ using trace::Life;
 
 constexpr double figureFontSize = 13.5;
 constexpr double figureRoleSize = 11;
-constexpr double figureRowGap = 14;
+constexpr double figureRowGap = 20;
 
 DiagramGeometry geometryOfFigure(const TimelineOptions& options, double rowWidth)
 {
@@ -259,41 +259,44 @@ private:
         return axis;
     }
 
-    /// Returns the roles that stand below the lanes' names, as they are when the row begins. An
-    /// ordinary role is named only if it tells some members from others.
-    [[nodiscard]] std::map<NodeId, std::string> rolesOfRow(std::size_t number) const
+    /// Returns true if the members have different ordinary roles, such as router and storage node.
+    [[nodiscard]] bool hasKindsOfMembers() const
     {
-        const auto first = eventOfStep(m_layout.rows[number].firstStep);
-        std::map<NodeId, std::string> ordinary;
-        std::map<NodeId, std::string> roles;
-        std::set<std::string> ordinaryNames;
+        std::set<std::string> names;
         for (const auto lane : m_content.options.lanes) {
-            if (const auto changes = changesFrom(lane, first);
-                !changes.empty() && !isClient(lane)) {
-                const auto& state = changes.front();
-                if (state.life == Life::Up && !isNotableRole(state)) {
-                    ordinaryNames.insert(ordinary[lane] = nameOfState(state));
-                } else if (state.event < first) {
-                    roles[lane] = nameOfState(state);
-                }
+            const auto changes = changesFrom(lane, eventOfStep(0));
+            if (!changes.empty() && !isClient(lane) && changes.front().life == Life::Up
+                && !isNotableRole(changes.front())) {
+                names.insert(nameOfState(changes.front()));
             }
         }
-        if (ordinaryNames.size() > 1) {
-            roles.merge(ordinary);
+        return names.size() > 1;
+    }
+
+    /// Returns the text below a lane's name: the node's state when the row begins, where the name
+    /// and the other lanes do not imply it. A name without a number, such as "monitor", is a role.
+    [[nodiscard]] std::string stateOfLane(NodeId lane, std::size_t number) const
+    {
+        const auto changes = changesFrom(lane, eventOfStep(m_layout.rows[number].firstStep));
+        if (changes.empty() || isClient(lane)) {
+            return {};
         }
-        return roles;
+        const auto& state = changes.front();
+        const bool isNumbered = nameOfLane(lane).find_first_of("0123456789") != std::string::npos;
+        const bool isShown = state.life != Life::Up || state.tone == Tone::Bad
+            || (isNumbered && (m_hasKindsOfMembers || isNotableRole(state)));
+        return isShown ? nameOfState(state) : std::string();
     }
 
     void paintLanes(TimelineFrame& frame, std::size_t number, std::size_t count) const
     {
-        auto roles = rolesOfRow(number);
         const double room = m_gutter - PlacedRow::letterWidth;
         for (const auto lane : std::span(frame.options.lanes).first(count)) {
             const double y = frame.laneY.at(lane);
             const HitTarget target{HitTarget::Kind::Lane, {}, lane};
             const bool isOfClients = isClient(lane) || lane == clientsLane;
             const auto name = nameOfLane(lane);
-            const auto& role = roles[lane];
+            const auto role = stateOfLane(lane, number);
             frame.drawing.add(
                 LineItem{{m_gutter, y},
                          {frame.scale.width, y},
@@ -308,7 +311,7 @@ private:
                                        isOfClients ? Typeface::Ui : Typeface::UiBold},
                                       room),
                               target);
-            if (!role.empty() && role != name) {
+            if (!role.empty()) {
                 frame.drawing.add(
                     fitText(m_measure, {{0, y + 18}, role, ColorRole::Muted, figureRoleSize}, room),
                     target);
@@ -343,7 +346,7 @@ private:
         };
         for (auto state = changes.begin(); state != changes.end() && state->event < end;) {
             const auto next = std::find_if_not(state, changes.end(), [&](const LaneChange& each) {
-                return each.event >= end ? false : isSameRole(each, *state);
+                return each.event <= m_last && isSameRole(each, *state);
             });
             const bool beginsInRow = state->event >= first;
             const bool endsInRow = next != changes.end() && next->event < end;
@@ -395,6 +398,7 @@ private:
         std::ranges::any_of(m_content.diagram.arrows, [](const DiagramArrow& arrow) {
             return isClient(arrow.hitTarget.node) || isClient(arrow.hitTarget.peer);
         });
+    bool m_hasKindsOfMembers = hasKindsOfMembers();
     double m_gutter;
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;
@@ -423,7 +427,7 @@ std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigu
     for (std::size_t i = 0; i < rows.rowCount(); ++i) {
         append(rows.paint(i), figureRowGap);
     }
-    append(drawFigureKey(*content, std::max(whole.width, figure.width / 2), measure), 0);
+    append(drawFigureKey(*content, std::max(whole.width, figure.width / 2), measure), 6);
     return whole;
 }
 

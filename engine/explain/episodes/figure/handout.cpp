@@ -87,12 +87,17 @@ Result<render::Drawing> drawBoardOfHandout(const trace::Trace& trace,
     }
     const auto state = states->at(options.last);
     const auto members = static_cast<double>(trace.about().members.size());
-    const render::TopologyOptions size{.width = 800,
-                                       .height = std::clamp(110 + 44 * members, 330.0, 720.0),
+    const render::TopologyOptions size{.width = 660,
+                                       .height = std::clamp(84 + 46 * members, 250.0, 720.0),
                                        .now = state.now,
                                        .vocabulary = options.timelineOptions.vocabulary};
     auto drawing = render::drawBoard(trace.about(), state, &trace, size, measure).drawing;
-    // Nobody can click the tabs of the other boards.
+    // Nobody can click a tab, so only the board's own title stays, without the line below it.
+    const auto tab = std::ranges::find(drawing.items, render::HitTarget::Kind::Tab,
+                                       [](const auto& item) { return item.hitTarget.kind; });
+    if (drawing.items.end() - tab > 1 && std::holds_alternative<render::LineItem>(tab[1].shape)) {
+        drawing.items.erase(tab + 1);
+    }
     std::erase_if(drawing.items, [](const render::DrawingItem& item) {
         return item.hitTarget.kind == render::HitTarget::Kind::Tab && item.hitTarget.count > 0;
     });

@@ -189,6 +189,35 @@ TEST(Handout, BeginsAfterTheStartUpUnlessItsRangeHasIt)
     EXPECT_LT(firstMessageOf(EventId(1)), request);
 }
 
+TEST(Handout, NamesTheSidesOfAPartitionOnce)
+{
+    const auto run = test::recordText(
+        "cluster raft nodes=5\nrun 1ms\npartition {n1 n2} {n3 n4 n5}\nrun 1ms\n"
+        "partition {n1 n5} {n2 n3} {n4}\nrun 1ms\nheal\nrun 1ms\ncut n1 n2\ncut n3 n4\nrun 1ms\n");
+    std::vector<std::string> labels;
+    for (const auto& item : handoutOf(run).drawing.items) {
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
+        if (text != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Fault) {
+            labels.push_back(text->text);
+        }
+    }
+    EXPECT_THAT(labels,
+                testing::ElementsAre(testing::EndsWith(" n1 n2 | n3 n4 n5"),
+                                     testing::EndsWith(" n1 n5 | n2 n3 | n4"), Not(HasSubstr("|")),
+                                     HasSubstr("2")));
+}
+
+TEST(Handout, LeavesOutTheProbesThatChangeNothing)
+{
+    const auto run = test::recordText("cluster load_balancer backends=3\nrun 100ms\ncrash b2\n"
+                                      "request fetch y\nuntil replied within 3s\nrun 1s\n");
+    const auto arrows = render::diagram_test::arrowsOf(handoutOf(run).drawing);
+    EXPECT_GE(arrows.size(), 6U);
+    for (const auto& [message, segments] : arrows) {
+        EXPECT_NE(segments.front().stroke.color, render::ColorRole::Faint) << message.value;
+    }
+}
+
 TEST(Handout, ShowsTheBoardAtTheEndOfItsRange)
 {
     const auto run = adoptionRun();

@@ -123,16 +123,17 @@ render::Drawing drawFigures(std::span<const Figure> figures, const DiagramSource
 {
     using render::ColorRole;
     using render::Typeface;
-    constexpr double margin = 18;
+    constexpr double margin = 32;
+    constexpr double gap = 18;
     constexpr double room = figureWidth - 2 * margin;
     FigureColumn page{measure, {room, 0, {}}};
     for (const auto& figure : figures) {
-        page.drawing.height += page.drawing.items.empty() ? 6 : margin;
+        page.drawing.height += page.drawing.items.empty() ? margin - 8 : gap;
         page.write(figure.title, 18, ColorRole::Text, Typeface::UiBold);
         page.drawing.height += 4;
         figure.card ? writeIncidentCard(page, figure) : page.write(figure.lines);
         for (auto& band : drawDiagramOf(figure, room, measure)) {
-            page.append(std::move(band), margin);
+            page.append(std::move(band), gap);
         }
         page.write(figure.legend, 11.5, ColorRole::Muted, Typeface::Ui);
     }

@@ -334,6 +334,10 @@ void DiagramBuilder::addLandmark(EventId id)
     step.texts = {{landmarkLabel(m_renamed ? *m_renamed : m_trace.about(), first, m_simultaneous,
                                  m_vocabulary),
                    step.hitTarget}};
+    if (event.kind == Kind::Restart && !m_vocabulary.staging && !m_capabilities.readsLines) {
+        // A restart is also a step, in which the node may act on what its disk holds.
+        std::ranges::move(changeOf(id).texts, std::back_inserter(step.texts));
+    }
     if (!isOnLane) {
         const auto from = laneOf(event.node);
         const auto to = laneOf(event.peer);

@@ -52,7 +52,7 @@ void describeData(node::Pictures& pictures)
         {"Forward", "", "retry {key}, attempt {attempt}"},
         {"Response", "outcome=served", "served", Voice::Consent},
         {"Response", "", "", Voice::Refusal},
-        {"Relay", "outcome=served", "served, by {backend}", Voice::Consent},
+        {"Relay", "outcome=served", "served by {backend}", Voice::Consent},
         {"Relay", "", "", Voice::Refusal},
         {"Cancel", "", "cancel"},
         {"Withdraw", "", "cancel"},
@@ -69,7 +69,7 @@ void describeData(node::Pictures& pictures)
         {"Slow", "", "{times}× slower"},
         {"Fail", "share", "fail requests"},
         {"Fail", "", "stop failing"},
-        {"Fetched", "", "served, by {backend}", Voice::Consent},
+        {"Fetched", "", "served by {backend}", Voice::Consent},
         {"Condition", "", "done", Voice::Consent},
     };
 }

@@ -45,10 +45,10 @@ void describeData(node::Pictures& pictures)
     pictures.messages = {
         {"AskMap", "", "map?"},
         {"NewMap", "", "map, version {version}"},
-        {"Do", "operation=Put", "put {operation.key}={operation.value}, version {epoch}"},
-        {"Do", "operation=Get", "get {operation.key}, version {epoch}"},
-        {"Do", "operation=Delete", "delete {operation.key}, version {epoch}"},
-        {"Do", "", "cas {operation.key}, version {epoch}"},
+        {"Do", "operation=Put", "put {operation.key}={operation.value}, shard version {epoch}"},
+        {"Do", "operation=Get", "get {operation.key}, shard version {epoch}"},
+        {"Do", "operation=Delete", "delete {operation.key}, shard version {epoch}"},
+        {"Do", "", "cas {operation.key}, shard version {epoch}"},
         {"Done", "result.outcome=found", "value {result.value}", Voice::Consent},
         {"Done", "result.outcome=done", "done", Voice::Consent},
         {"Done", "result.outcome=notFound", "not found"},
@@ -95,7 +95,9 @@ void describeData(node::Pictures& pictures)
         {"Rebalance", "", "rebalance"},
         {"Found", "cells", "{cells.size} found: {cells}", Voice::Consent},
         {"Found", "", "nothing here"},
-        {"Planned", "", "planned, moves: {moves}", Voice::Consent},
+        {"Planned", "!moves", "accepted", Voice::Consent},
+        {"Planned", "moves=1", "1 move planned", Voice::Consent},
+        {"Planned", "", "{moves} moves planned", Voice::Consent},
     };
 }
 

@@ -8,7 +8,10 @@ using node::Voice;
 std::vector<node::WordsCard> milestoneRows()
 {
     return {
+        {"followsHint", "", "{?sent.shard}retries at {message.places.0.owner}"},
         {"followsHint", "", "updates its map"},
+        {"routes", "", "routes to {1}"},
+        {"redirects", "", "redirects to {1}"},
         {"triesAgain", "", "retries"},
         {"reads", "",
          "{?sent.result.outcome=found}reads {message.operation.key}={sent.result.value}"},
@@ -18,7 +21,7 @@ std::vector<node::WordsCard> milestoneRows()
         {"writes", "", "{?message.operation=Delete}deletes {message.operation.key}",
          Voice::Consent},
         {"writes", "", "writes to shard {1}", Voice::Consent},
-        {"turnsAway", "", "moved to {1}", Voice::Refusal},
+        {"turnsAway", "", "refuses: moved to {1}", Voice::Refusal},
         {"fillsNode", "", "adds {1}"},
         {"emptiesNode", "", "removes {1}"},
         {"reshuffles", "", "moves {2} of {3} shards"},
@@ -45,6 +48,7 @@ void describeNodes(node::Pictures& pictures)
 {
     pictures.fields.insert(pictures.fields.end(),
                            {{"version", "member=storage", ""}, {"version", "!version", ""}});
+    pictures.roles = {{"mapService", "", "map service"}};
     pictures.facts = {
         {"", "directory.changes", "changing the map"}, {"", "outgoing", "sending keys"},
         {"", "holdings.incoming", "receiving keys"},   {"", "asks.size=1", "1 pending"},

@@ -38,6 +38,8 @@ constexpr node::RuleRow writeRules[] = {
         {"commitsWithAll", "Every backup has a write: execute it, and respond.",
          "Then any backup can take over without data loss.", "Alsberg and Day 1976",
          "{?!2}{node} commits {committed} alone, because its view has no backup. | "
+         "{?3}{node} commits {committed} from an earlier view, because every backup in its view "
+         "has a copy. | "
          "{node} commits {committed}, because every backup in its view has a copy. | "
          "{node} commits the writes up to number {1}, because every backup in its view has them.",
          "strategy=primaryBackup and acknowledge=sync"}),
@@ -46,6 +48,8 @@ constexpr node::RuleRow writeRules[] = {
               "The write survives a failover, and the slowest backup adds no delay.",
               "Common practice",
               "{?!2}{node} commits {committed} alone, because its view has no backup. | "
+              "{?3}{node} commits {committed} from an earlier view, because enough backups have a "
+              "copy. | "
               "{node} commits {committed}, because enough backups have a copy. | "
               "{node} commits the writes up to number {1}, because enough backups have them.",
               "strategy=primaryBackup and acknowledge=semiSync"}),
@@ -334,6 +338,7 @@ constexpr node::RuleRow replicaRules[] = {
 constexpr node::RuleRow repairRules[] = {
     {"repairsOnRead", "A read finds a stale replica: send it the newest versions.",
      "Keys that are read are repaired first.", "DeCandia et al. 2007, §5",
+     "{?1=[node]}{node} repairs its own copy, because the read has found a newer version. | "
      "{node} repairs {1} with {sent.key}={sent.versions}, because its response to a read was "
      "stale. | "
      "{node} repairs the copy on {1}, because its response to a read was stale.",
@@ -454,6 +459,9 @@ constexpr node::RuleRow leaseRules[] = {
      "The outage measures the impact of a failure.", "Lightcone's addition",
      "{node} counts the time up to now as an outage. For over {parameters.suspectAfter}, the "
      "reports have not shown that writes complete."},
+    {"endsOutage", "The reports show again that writes complete: end the outage.",
+     "The outage's length is the time that recovery took.", "Lightcone's addition",
+     "{node} learns from {from} that the service is back in view {1}."},
 };
 
 constexpr node::RuleRow clientRules[] = {

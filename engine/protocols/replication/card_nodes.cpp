@@ -19,13 +19,13 @@ std::vector<node::WordsCard> shippingMilestones()
         {"commitsAlone", "", "commits write {1}", Voice::Consent},
         {"commitsAtTail", "", "commits {committed}", Voice::Consent},
         {"commitsAtTail", "", "commits write {1}", Voice::Consent},
-        {"answersRead", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"answersRead", "", "{?sent.outcome=found}returns {message.key}={sent.value}"},
         {"answersRead", "", "{?sent.outcome=notFound}finds no value"},
         {"answersRead", "", "serves the read"},
-        {"readsAtBackup", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"readsAtBackup", "", "{?sent.outcome=found}returns {message.key}={sent.value}"},
         {"readsAtBackup", "", "{?sent.outcome=notFound}finds no value"},
         {"readsAtBackup", "", "serves the read"},
-        {"readsClean", "", "{?sent.outcome=found}returns {sent.value}"},
+        {"readsClean", "", "{?sent.outcome=found}returns {message.key}={sent.value}"},
         {"readsClean", "", "{?sent.outcome=notFound}finds no value"},
         {"readsClean", "", "serves the read"},
         {"readsAsTailSays", "", "{?sent.outcome=found}returns {sent.value}"},
@@ -53,6 +53,7 @@ std::vector<node::WordsCard> shippingMilestones()
         {"discardsWrites", "", "discards from {1} on", Voice::Refusal},
         {"admits", "", "admits {1}"},
         {"admitsHeirs", "", "readmits {message.view.members}"},
+        {"endsOutage", "", "service is back"},
         {"installsSnapshot", "", "installs a snapshot"},
     };
 }
@@ -75,11 +76,15 @@ std::vector<node::WordsCard> quorumMilestones()
         {"confirmsWrite", "", "acknowledges", Voice::Consent},
         {"asksStandIn", "", "asks {1} for {2}"},
         {"givesUp", "", "no quorum", Voice::Refusal},
+        {"sendsVersions", "versions=lastWriterWins",
+         "has {message.key}={sent.versions} at {sent.versions.0.at}"},
+        {"sendsVersions", "", "has {message.key}={sent.versions}"},
         {"keepsNewer", "", "stores {write.key}={write.versions}"},
         {"keepsSiblings", "", "{?write.versions.size=[1]}siblings {write.versions}"},
         {"keepsSiblings", "", "keeps {1} siblings"},
         {"keepsOwn", "", "{?!1}ignores {message.versions}", Voice::Refusal},
         {"holdsHint", "", "hint for {1}"},
+        {"repairsOnRead", "", "{?1=[node]}repairs its copy"},
         {"repairsOnRead", "", "repairs {1}"},
         {"dropsHint", "", "deletes its hint"},
     };
@@ -113,7 +118,7 @@ std::vector<node::RoundCard> roundCards()
          .tally = "{1} of {2} replicas",
          .when = "strategy=quorum",
          .needs = "{node} has {1} of the {2} responses it needs",
-         .won = "{node} has {1} of {3} responses"},
+         .won = "{node} has a quorum: {1} of {3}"},
         {.name = "writeQuorum",
          .request = "StoreVersions",
          .number = "operation",
@@ -121,7 +126,7 @@ std::vector<node::RoundCard> roundCards()
          .tally = "on {1} of {2} replicas",
          .when = "strategy=quorum",
          .needs = "{node} has {1} of the {2} acknowledgements it needs",
-         .won = "{node} has {1} of {3} acknowledgements"},
+         .won = "{node} has a quorum: {1} of {3}"},
     };
 }
 

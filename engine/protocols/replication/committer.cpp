@@ -85,7 +85,7 @@ void Committer::advanceCommit(const Moment& moment, Out& out)
                             : when == Acknowledge::Sync     ? "commitsWithAll"
                             : when == Acknowledge::SemiSync ? "commitsWithSome"
                                                             : "commitsAlone",
-                        safe, m_members.size() - 1);
+                        safe, m_members.size() - 1, epochAt(safe) < m_epoch);
             if (!isChain()) {
                 out.winsRound(rounds::copies(safe));
             }

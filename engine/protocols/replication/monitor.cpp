@@ -131,6 +131,7 @@ void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& 
     if (gap > parameters().suspectAfter) {
         countOutage(*until);
         watch.recovery = gap;
+        out.applies("endsOutage", m_epoch);
         out.note("the service is back in view {} after {}", m_epoch, toText(gap));
     } else if (m_freshAsOf > watch.upAt) {
         // The gap turned out too short for an outage, so subtract the time that was counted for it.

@@ -328,11 +328,11 @@ void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& ope
     }
     const auto range = m_ring.rangeOf(operation.key);
     for (const auto& [node, versions] : operation.found) {
+        // Rule: repairsOnRead
         if (!m_ring.isReplica(node, range) || covers(versions, operation.versions, versioning)
             || !Pacer(m_node).hasWindowSpace(node)) {
             continue;
         }
-        out.applies("repairsOnRead", node);
         ++m_repaired;
         out.note("brings n{} up to date on {}", node.value, operation.key);
         if (node == self()) {
@@ -341,6 +341,7 @@ void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& ope
             Pacer(m_node).send(moment, node,
                                StoreVersions{0, operation.key, operation.versions, {}}, out);
         }
+        out.applies("repairsOnRead", node);
     }
 }
 

@@ -97,18 +97,18 @@ INSTANTIATE_TEST_SUITE_P(
             "b=100\"\nrun 1ms\n"
             "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
             {"take 10 from a", "Prepare T1", "p1 and p2 agree", "T1: in doubt", "Commit T1"}},
-        TextbookCase{
-            "compensation",
-            "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
-            "within 1s\nrun 2ms\n",
-            {"seat done", "requests room", "pay declined", "room compensated", "undo seat"}},
+        TextbookCase{"compensation",
+                     "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
+                     "within 1s\nrun 2ms\n",
+                     {"seat done", "requests room", "pay declined", "room compensated",
+                      "asks to undo seat"}},
         TextbookCase{"quorum",
                      "cluster replication strategy=quorum nodes=3 n=3 r=2 w=2 seed=1 "
                      "antiEntropy=20s\nrun 1ms\n"
                      "request put x 1 from c1 to n1\nuntil replied within 1s\nrun 5ms\nrequest get "
                      "x from c1 to n2\n"
                      "until replied within 1s\nrun 5ms\n",
-                     {"Write x=1", "n1 has 2 of 3 acknowledgements", "Read x", "value 1"}},
+                     {"Write x=1", "n1 has a quorum: 2 of 3", "Read x", "value 1"}},
         TextbookCase{"heldVote", heldVote, {"tm1 has 1 of the 2 votes it needs"}},
         TextbookCase{
             "stalledCommit", stalledCommit, {"n1 has 1 of the 2 acknowledgements it needs"}}),

@@ -189,7 +189,9 @@ constexpr node::RuleRow clientRules[] = {
      "{node} redirects {from} to {1}, the last known leader.", "mode=multi"},
     {"knowsNoLeader", "Unable to propose, and no leader is known: refuse the request.",
      "Another node may know the leader.", "Ongaro 2014, §6.2",
-     "{node} refuses the request from {from}. It cannot propose now, and knows no current leader."},
+     "{?parameters.mode=single}{node} refuses the request from {from}, because it is not a "
+     "proposer. | {node} refuses the request from {from}. It cannot propose now, and knows no "
+     "current leader."},
     {"refusesOtherMode", "The request belongs to the other mode: refuse.",
      "A cluster agrees on one value or on a log, not on both.", "Lightcone's addition",
      "{node} refuses the request from {from}. This request is not supported with "

@@ -58,9 +58,10 @@ constexpr node::RuleRow voteRules[] = {
      "Otherwise a leader could miss a committed entry. A log is older if its last entry has a "
      "lower term, or the same term and a lower index.",
      "Ongaro 2014, §3.6.1",
-     "{node} refuses to vote for {from}, because the candidate's log is older. That log ends at "
-     "entry {message.lastLogIndex} of term {message.lastLogTerm}, the voter's at entry {1} of term "
-     "{2}."},
+     "{?!message.lastLogIndex}{node} refuses to vote for {from}, because the candidate's log is "
+     "empty. The voter's log ends at entry {1} of term {2}. | {node} refuses to vote for {from}, "
+     "because the candidate's log is older. That log ends at entry {message.lastLogIndex} of term "
+     "{message.lastLogTerm}, the voter's at entry {1} of term {2}."},
     {"refusesSecondVote", "Already voted for another node in this term: refuse.",
      "If a node voted twice, two candidates could win.", "Ongaro 2014, §3.4",
      "{?1=[node]}{node} refuses to vote for {from}, because it has voted for itself in term {2}. | "

@@ -14,6 +14,11 @@ constexpr node::RuleRow writeRules[] = {
      "{node} numbers {appended} from {from} as write {1}, and ships it. It is the first node of "
      "view {2}. | "
      "{node} accepts the write from {from} as number {1}. It is the first node of view {2}."},
+    {"waitsForCopies", "The view has too few members for a write: let the write wait.",
+     "With fewer copies, fewer lost disks would lose an acknowledged write.", "Common practice",
+     "{node} cannot commit write {1} until another node is admitted. A write needs {3} copies, and "
+     "the view can store {2}.",
+     "strategy=chain or acknowledge!=async"},
     {"storesWrites", "Shipped writes extend the log: save them, and only then acknowledge.",
      "The sender counts this copy, so it must survive a crash.",
      "van Renesse and Schneider 2004, §3",
@@ -29,8 +34,8 @@ constexpr node::RuleRow writeRules[] = {
     routine({"notesCopy", "A node acknowledges: record its log position.",
              "These positions show which writes are safe, and what to ship next.",
              "van Renesse and Schneider 2004, §3",
-             "{?2}{node} counts the copy of {after.log[1]} on {from}, and still waits for "
-             "{after.waitsFor}. | "
+             "{?after.commit!=[1]}{?2}{node} counts the copy of {after.log[1]} on {from}, and "
+             "still waits for {after.waitsFor}. | "
              "{?1}{node} records that {from} has the writes up to number {1}. | "
              "{node} records that {from} has no writes yet."}),
     decisive(
@@ -213,6 +218,7 @@ constexpr node::RuleRow failoverRules[] = {
          "All copies must follow one history.", "Common practice",
          "{?message.done}{node} discards its writes from {before.log[1]} on, because the snapshot "
          "of {from} lacks them. | "
+         "{?message.done}{node} discards {discarded}, which the snapshot of {from} lacks. | "
          "{?message.done}{node} discards its writes from number {1} on, because the snapshot of "
          "{from} lacks them. | "
          "{?parameters.strategy=chain}{node} discards {discarded}, because its log must be a "
@@ -321,9 +327,9 @@ constexpr node::RuleRow replicaRules[] = {
     {"keepsOwn", "A known or older version arrives: change nothing.",
      "A late message must not bring an old value back.", "DeCandia et al. 2007, §4.4",
      "{?1}{node} changes nothing, because it already has {message.key}={message.versions}. | "
-     "{?parameters.versions=lastWriterWins}{node} ignores {message.key}={message.versions}, "
-     "because the timestamp {message.versions.0.at} loses to {before.versions[message.key].0.at} "
-     "of {before.versions[message.key]}. | "
+     "{?parameters.versions=lastWriterWins}{node} keeps "
+     "{message.key}={before.versions[message.key]} and ignores {message.versions}, because the "
+     "timestamp {message.versions.0.at} is not later than {before.versions[message.key].0.at}. | "
      "{node} keeps {message.key}={before.versions[message.key]}, because {message.versions} is not "
      "newer. | "
      "{node} keeps its versions of a key, because the received version is not newer."},
@@ -505,13 +511,9 @@ constexpr node::RuleRow viewRules[] = {
      "Nodes that have prepared for the change wait for a new view.", "Lightcone's addition",
      "{node} keeps the same members in view {1}. The failover or admission in progress cannot "
      "complete."},
-    {"waitsForCopies", "The view has too few members for a write: let the write wait.",
-     "With fewer copies, fewer lost disks would lose an acknowledged write.", "Common practice",
-     "{node} cannot commit write {1} until another node is admitted. A write needs {3} copies, and "
-     "the view can store {2}.",
-     "strategy=chain or acknowledge!=async"},
     {"reportsStall", "Writes wait too long for other nodes: notify the monitor.",
      "The monitor cannot see a cut link between two members.", "Lightcone's addition",
+     "{?1=[2]}{node} reports a stall to the monitor. Removing a member would not help. | "
      "{node} reports a stall to the monitor. It proposes a view with {1} of the {2} members.",
      "dropAfter"},
     {"hearsStall", "A member reports a stall: stop renewing the leases of nodes it excludes.",

@@ -122,8 +122,9 @@ void explainCards(LegendSampleBuilder& samples, const node::Card& card, const Le
         samples.next(fillPlaceholders(words.epoch, {name}));
         samples.text(name + " 3", ColorRole::Muted);
     }
-    const bool namesTimers = std::ranges::any_of(
-        card.pictures.fields, [](const auto& field) { return field.name.starts_with("timer."); });
+    const bool namesTimers = std::ranges::any_of(card.pictures.fields, [](const auto& field) {
+        return field.name.starts_with("timer.") && !field.words.empty();
+    });
     if (!card.timers.empty() && (card.pictures.facts.empty() || namesTimers)
         && staging.shows("timers")) {
         const Point centre{legendSampleWidth / 2, middle};

@@ -63,6 +63,8 @@ struct Staging
     /// pictures are shown. Layouts reserve this space, so that nothing moves when a gauge appears.
     std::size_t gaugesOnCards = 0;
     std::size_t gaugesBelow = 0;
+    /// False if the timers stay hidden for as long as the same pictures are shown.
+    bool everShowsTimers = true;
 
     /// Returns true if a single picture fills the whole stage.
     [[nodiscard]] bool hasSinglePicture() const;

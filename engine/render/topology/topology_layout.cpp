@@ -39,6 +39,7 @@ struct MemberRows
     /// True if the protocol's card defines no facts. The nodes' cards then need space for badges
     /// and data.
     bool isSilent = false;
+    bool hasTimerRings = false; ///< true if the protocol's card names timers to draw
     bool hasFewClients = true; ///< true if each client can have a box of its own
     bool hasShortNames = true; ///< true if each name fits into a disc
     std::vector<std::vector<std::size_t>> regions{}; ///< each region's indexes into `members`
@@ -76,6 +77,9 @@ double estimatedWidthOf(const std::string& name)
 MemberRows castOf(const trace::RunInfo& about)
 {
     MemberRows cast{{}, {}, about.card.pictures.facts.empty()};
+    cast.hasTimerRings = std::ranges::any_of(about.card.pictures.fields, [](const auto& field) {
+        return field.name.starts_with("timer.") && !field.words.empty();
+    });
     cast.hasFewClients = about.clients.size() <= maxClientCards;
     for (const auto& member : about.members) {
         cast.members.push_back(&member);
@@ -381,7 +385,9 @@ std::optional<CardArrangement> seatAsDiscs(const MemberRows& cast, const Rect& a
 {
     constexpr std::size_t maxCaptioned = 12;
     const auto& staging = stagingOf(options.vocabulary);
-    if (!cast.rows.empty() || !cast.hasShortNames || staging.gaugesOnCards > 1
+    // A card shows best that a node holds a gauge's value, but a disc shows a timer best.
+    const std::size_t maxGauges = cast.hasTimerRings && staging.everShowsTimers ? 1 : 0;
+    if (!cast.rows.empty() || !cast.hasShortNames || staging.gaugesOnCards > maxGauges
         || cast.members.size() > maxCaptioned) {
         return std::nullopt;
     }

@@ -411,12 +411,15 @@ Result<std::vector<StageStep>> stageStepsOf(const StageLines& stage, const trace
     }
     for (std::size_t first = 0, end = 0; first < steps.size(); first = end) {
         auto room = stagings[first];
+        bool showsTimers = false;
         for (; end < steps.size() && hasSamePictures(stagings[end], room); ++end) {
             reserveSpaceFor(steps[end].gauges, about, room);
+            showsTimers = showsTimers || stagings[end].shows("timers");
         }
         for (auto i = first; i < end; ++i) {
             stagings[i].gaugesOnCards = room.gaugesOnCards;
             stagings[i].gaugesBelow = room.gaugesBelow;
+            stagings[i].everShowsTimers = showsTimers;
             steps[i].staging = i > 0 && stagings[i] == stagings[i - 1]
                 ? steps[i - 1].staging
                 : std::make_shared<const Staging>(stagings[i]);

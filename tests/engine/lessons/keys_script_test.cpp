@@ -65,7 +65,7 @@ TEST(KeysBoard, NamesAKeyOnTheRingAndLeadsToItsWrite)
                 IsSupersetOf({"cherry", "plum", "pear", "peach", "cherry=3"}));
     const auto& cell = board.cells.at(itemSaying(board.drawing, "cherry=3").hitTarget.count);
     const auto writer = findWritingEvent(cell, *stops.recording().states, stops.text(last).at);
-    EXPECT_EQ(labelOf(stops.trace(), writer, {}).text, "put cherry=3");
+    EXPECT_EQ(labelOf(stops.trace(), writer, {}).text, "put cherry=3, shard version 1");
     EXPECT_EQ(stops.trace().about().nameOf(stops.trace()[writer].node), "s1");
 }
 

@@ -86,6 +86,11 @@ void removeIrrelevantArrows(MessageDiagram& diagram)
     std::set<std::size_t> senders;
     for (auto& arrow : diagram.arrows) {
         senders.insert(arrow.source.value_or(steps.size()));
+        // A round that was decided before the range gets no bracket for its stragglers.
+        std::erase_if(arrow.rounds, [&](std::size_t index) {
+            const auto& round = diagram.rounds[index];
+            return round.isMarked && round.end && !steps.empty() && round.end < steps.front().event;
+        });
         if (!arrow.target && arrow.end == ArrowEnd::Arrives) {
             arrow.end = ArrowEnd::InFlight;
         }
@@ -93,7 +98,8 @@ void removeIrrelevantArrows(MessageDiagram& diagram)
     std::erase_if(diagram.arrows, [&](const DiagramArrow& arrow) {
         if (!arrow.source) {
             return !arrow.target
-                || (steps[*arrow.target].texts.empty() && !senders.contains(*arrow.target));
+                || (arrow.rounds.empty() && steps[*arrow.target].texts.empty()
+                    && !senders.contains(*arrow.target));
         }
         const bool isNamed =
             std::ranges::contains(steps[*arrow.source].texts, HitTarget::Kind::Message,

@@ -128,7 +128,8 @@ TEST(FigureLayout, WorkGrowsInProportionToTheEvents)
         return static_cast<double>(figure.layout.comparisons)
             / static_cast<double>(figure.index.size());
     };
-    EXPECT_LE(workPerEvent(31), 1.5 * workPerEvent(15));
+    // Three times the events, of which nearly all are arrows in flight at the same time.
+    EXPECT_LE(workPerEvent(43), 1.5 * workPerEvent(25));
 }
 
 TEST(FigureLayout, AFaultStandsRightOfTheMessagesThatWereSentBeforeIt)

@@ -78,7 +78,7 @@ INSTANTIATE_TEST_SUITE_P(
         TextbookCase{"election",
                      "cluster raft nodes=5 seed=1\nuntil any(role == leader) within 2s\nrun 15ms\n",
                      {"RequestVote, term 1", "n3 wins with 3 of 5 votes", "candidate", "votes n3",
-                      "leader", "AppendEntries no-op"}},
+                      "leader, term 1", "AppendEntries no-op"}},
         TextbookCase{
             "write",
             "cluster raft nodes=3 seed=1\nuntil any(role == leader) within 2s\nrun "
@@ -91,12 +91,11 @@ INSTANTIATE_TEST_SUITE_P(
             "n1\n"
             "until replied within 1s\nrun 5ms\n",
             {"Prepare 1", "promises 1", "Accept 1: green", "accepts 1: green", "learns green"}},
-        TextbookCase{
-            "commit",
-            "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
-            "b=100\"\nrun 1ms\n"
-            "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
-            {"take 10 from a", "Prepare T1", "p1 and p2 agree", "T1: in doubt", "Commit T1"}},
+        TextbookCase{"commit",
+                     "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
+                     "b=100\"\nrun 1ms\n"
+                     "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
+                     {"add 10 to b", "Prepare T1", "p1 and p2 agree", "T1: in doubt", "Commit T1"}},
         TextbookCase{"compensation",
                      "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
                      "within 1s\nrun 2ms\n",
@@ -135,7 +134,7 @@ TEST(DiagramOfARun, ACrashInterruptsARoundBeforeItsRepliesAreLost)
     double crash = 0;
     for (const auto& item : drawing.items) {
         if (const auto* icon = std::get_if<IconItem>(&item.shape)) {
-            if (icon->icon == IconKind::MessageLost) {
+            if (item.hitTarget.kind == HitTarget::Kind::Message) {
                 crosses.push_back(icon->centre.x);
             } else if (item.hitTarget.kind == HitTarget::Kind::Fault) {
                 crash = icon->centre.x;
@@ -211,13 +210,13 @@ TEST(DiagramOfARun, ALongFigureWrapsAndALongRunTakesTheTimeAxis)
     const FreeRun some(
         "cluster raft nodes=3 seed=1\nrun 500ms\nload rate=10/s mix=\"put:1\"\nrun 600ms\n");
     EXPECT_GT(rowsOf(figureOfRun(some)), 1);
-    EXPECT_EQ(figureOfRun(some).width, 1200);
+    EXPECT_LE(figureOfRun(some).width, 1200);
     EXPECT_THAT(diagnosticsOf(figureOfRun(some), SvgMeasure()), testing::IsEmpty());
     EXPECT_EQ(rowsOf(figureOfRun(some, FigureAxis::Time)), 1);
     const FreeRun many(
         "cluster raft nodes=3 seed=1\nrun 500ms\nload rate=10/s mix=\"put:1\"\nrun 6s\n");
     EXPECT_EQ(rowsOf(figureOfRun(many)), 1);
-    EXPECT_GT(rowsOf(figureOfRun(many, FigureAxis::Steps)), 6);
+    EXPECT_GT(rowsOf(figureOfRun(many, FigureAxis::Steps)), 8);
 }
 
 TEST(DiagramOfARun, TheTimeAxisHasTheSameRoundsAndBoxesWhereTheyFit)

@@ -112,9 +112,9 @@ public:
     selectNodesToFit(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
                      const std::function<std::string(const trace::NodeState&)>& more = {}) const;
 
-    /// Returns true if a lesson stages the board. Otherwise the board shows less, and keeps each
-    /// node in its place whatever happens in the run.
-    [[nodiscard]] bool isInLesson() const { return vocabulary.staging != nullptr; }
+    /// Returns true if a lesson stages the board, or has texts that may refer to it. Otherwise the
+    /// board shows less, and keeps each node in its place whatever happens in the run.
+    [[nodiscard]] bool isInLesson() const { return m_isInLesson; }
 
     /// Returns true while a lesson's question is open. The board then shows facts, but no
     /// predictions or conclusions.
@@ -169,6 +169,7 @@ private:
         return options.perspective && !options.perspective->contains(*trace, id);
     }
 
+    bool m_isInLesson = vocabulary.staging != nullptr || about.scenario.contains("\nsay ");
     std::vector<Rect> m_captions{};
 };
 

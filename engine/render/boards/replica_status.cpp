@@ -95,9 +95,13 @@ private:
         }
         const auto* waits = m_context.field(*log.node, "waitsFor", Facet::WaitingFor);
         if (runs && !elementsOf(waits).empty() && !m_context.isQuestionOpen()) {
-            lines.emplace_back(fillPlaceholders(words.waitsFor,
-                                                {valueDisplayText(*waits, m_context.about, words)}),
-                               ColorRole::Cursor);
+            auto text = fillPlaceholders(words.waitsFor,
+                                         {valueDisplayText(*waits, m_context.about, words)});
+            if (elementsOf(waits).size() > 1
+                && m_context.measure.width(text, Typeface::Ui, 9.5) > m_width - 4) {
+                text = fillPlaceholders(words.waitsFor, {std::to_string(elementsOf(waits).size())});
+            }
+            lines.emplace_back(std::move(text), ColorRole::Cursor);
         }
         if (lines.empty() && stray == 0 && runs && log.last() > 0) {
             lines.emplace_back(

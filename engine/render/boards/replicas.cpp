@@ -130,6 +130,11 @@ private:
             add(key.key);
             for (const auto& value : key.values | std::views::join) {
                 add(value.text);
+                // A column has remarks only if one of its values differs.
+                if (value.state != ReplicaValue::State::Current) {
+                    widest = std::max(
+                        widest, m_context.measure.width(value.remark, Typeface::Ui, 9.5) - 10);
+                }
             }
         }
         return std::min(widest, 100.0);

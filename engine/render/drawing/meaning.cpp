@@ -174,7 +174,10 @@ std::string ValueFormatter::formatValue(const Value& value, const Vocabulary& vo
         return vocabulary.displayName(held.name());
     }
     if (held.kind() == ShapeKind::Instant) {
-        return trace::durationText(held.asInstant() - Instant{});
+        // Timestamps are compared with each other, so they keep their milliseconds.
+        const auto since = held.asInstant() - Instant{};
+        return since < std::chrono::seconds(1) ? trace::durationText(since)
+                                               : trace::millisecondsText(since);
     }
     if (held.kind() == ShapeKind::Record) {
         if (auto command = commandIn(held, vocabulary)) {

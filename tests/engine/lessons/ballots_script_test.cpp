@@ -133,7 +133,8 @@ TEST(BallotsBoard, FoldsManyBallots)
 {
     const auto texts = ballotTexts(Stops("paxos/duelling_proposers"), "After a second");
     EXPECT_THAT(texts, Contains(testing::HasSubstr("other ballots are hidden")));
-    EXPECT_THAT(texts, Contains(testing::StartsWith("ballot ")).Times(3));
+    EXPECT_THAT(texts, Contains(testing::StartsWith("ballot ")).Times(2));
+    EXPECT_THAT(texts, IsSupersetOf({"green", "blue"})) << "both values that acceptors hold";
 }
 
 TEST(BallotsBoard, CellsLeadToTheEventsThatWroteThem)

@@ -152,6 +152,9 @@ std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, cons
         std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
         return nodes;
     }
+    if (kind == "preVotes" && state.find("leaderless") != nullptr) {
+        return nodesOfField(&state.find("leaderless")->held());
+    }
     if (kind == "votes" || kind == "preVotes" || kind == "promises") {
         return nodesOfField(state.find("votes"));
     }
@@ -168,11 +171,8 @@ std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, cons
         state.find(kind == "entry" ? "matchIndex" : "followers"), [&](const auto& progress) {
             return (kind == "entry" ? progress : *progress.find("match")).asUInt() >= round.number;
         });
-    std::erase_if(nodes, [&](NodeId id) {
-        return id == round.node || !std::ranges::contains(round.voters, id);
-    });
-    if (kind == "copies" || !state.holds("parameters.grouped")
-        || state.find("written")->asUInt() >= round.number) {
+    std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
+    if (kind == "copies") {
         nodes.insert(round.node);
     }
     return nodes;

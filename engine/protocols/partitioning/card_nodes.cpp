@@ -38,6 +38,9 @@ std::vector<node::WordsCard> milestoneRows()
         {"takesOver", "", "takes over shard {message.shard}", Voice::Refusal},
         {"splits", "", "splits shard {message.shard}"},
         {"merges", "", "merges {message.left} and {message.right}"},
+        {"routesUnversioned", "", "routes to {1}"},
+        {"servesUnchecked", "", "{?2}serves shard {1}"},
+        {"servesUnchecked", "", "serves its old copy", Voice::Refusal},
         {"takesMap", "", "has map {message.version}"},
     };
 }

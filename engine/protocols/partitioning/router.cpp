@@ -140,9 +140,8 @@ void Router::dispatch(const Moment& moment, RequestId id, Ask& ask, Out& out)
         return;
     }
     const auto epoch = hasBug(Mistake::NoVersionCheck) ? 0 : place->epoch;
-    if (out.isMarking() && !hasBug(Mistake::NoVersionCheck)) {
-        out.applies("routes", place->owner, place->shard, epoch);
-    }
+    out.applies(hasBug(Mistake::NoVersionCheck) ? "routesUnversioned" : "routes", place->owner,
+                place->shard, epoch);
     send(moment, ask, place->owner, Do{id, self(), place->shard, epoch, *ask.operation}, out);
     out.waits(id, "owner", place->owner);
 }

@@ -135,15 +135,19 @@ void StorageNode::serve(ShardId id, const Do& ask, Out& out)
     countRequest(id, *m_placement.pointOf(key));
     const auto& shard = m_holdings.shards.at(id);
     if (kv::isRead(ask.operation)) {
-        if (out.isMarking() && !hasBug(Mistake::NoVersionCheck)) {
+        if (hasBug(Mistake::NoVersionCheck)) {
+            out.applies("servesUnchecked", id, shard.standing == Standing::Owned);
+        } else {
             out.applies("reads", id, shard.epoch);
         }
         out.send(ask.router, Done{ask.request, id, shard.epoch, shard.read(key)});
         return;
     }
     if (!shard.cachedResult(ask.request)) {
-        if (out.isMarking() && shard.standing == Standing::Owned) {
+        if (shard.standing == Standing::Owned) {
             out.applies("writes", id);
+        } else {
+            out.applies("servesUnchecked", id, false);
         }
         commit(Execute{id, ask.request, ask.operation}, out);
         out.infers({"effect", node::Subject(ask.request).number}, "executed");
@@ -208,7 +212,9 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Gather& ask
         const auto& shard = m_holdings.shards.at(place.shard);
         const auto common = shard.view().intersection(place.view());
         const auto& span = part.covered.emplace_back(Span{Point(common.begin), Point(common.end)});
-        if (out.isMarking() && !hasBug(Mistake::NoVersionCheck)) {
+        if (hasBug(Mistake::NoVersionCheck)) {
+            out.applies("servesUnchecked", place.shard, shard.standing == Standing::Owned);
+        } else {
             out.applies("reads", place.shard, shard.epoch);
         }
         collectCells(shard, span, ask, part.cells, bytes);

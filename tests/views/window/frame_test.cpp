@@ -164,6 +164,9 @@ protected:
             if (isPicture || widget->inherits("QAbstractButton")
                 || qobject_cast<const Pane*>(widget) != nullptr) {
                 all[name] = placeOf(*widget);
+                if (widget->property("link").toBool()) {
+                    all[name].setWidth(1); // a link is as long as its text
+                }
             }
             for (int i = 0; tabs != nullptr && i < tabs->count(); ++i) {
                 all["tab " + tabs->tabText(i).toStdString()] =
@@ -286,7 +289,6 @@ TEST_P(FrameOfEachProtocol, NothingMovesAndNoTextIsCovered)
     for (const QSize size : {QSize(1366, 768), QSize(1920, 1080)}) {
         SCOPED_TRACE(size.width());
         QRandomGenerator dice(static_cast<quint32>(size.width()) + GetParam()[0] + GetParam()[2]);
-        files().markSaved();
         openRun(GetParam() + std::string(" clients=4"), size);
         forgetPlaces();
         ASSERT_THAT(moved(), IsEmpty());
@@ -311,6 +313,7 @@ TEST_P(FrameOfEachProtocol, NothingMovesAndNoTextIsCovered)
         }
         EXPECT_GE(strip().runStrip()->bars.size(), 3U);
         EXPECT_EQ(window().size(), size);
+        files().markSaved();
     }
 }
 
@@ -327,9 +330,13 @@ TEST_P(FrameOfEachProtocol, TheToolsBreakItAndTheCardTheBarAndTheChartsAgree)
              [&] { useTool("Crash", centreOf(members.front().id)); },
              [&] { useTool("Cut", pointsOnLinks().at(0)); }, [&] { wallOff(members.back().id); },
              [&] { clickButtonAtOnce("Repair all"); }}) {
-        times.push_back(run().now());
+        const auto before = lastEventOf(trace::Kind::Act);
+        const auto queued = run().session().commandsQueued();
         act();
+        ASSERT_TRUE(waitUntil([&] { return run().session().commandsQueued() > queued; }));
         advance(600ms);
+        ASSERT_GT(lastEventOf(trace::Kind::Act), before);
+        times.push_back(run().timeOf(lastEventOf(trace::Kind::Act)));
         EXPECT_THAT(moved(), IsEmpty());
     }
     const auto repairedAt = times.back();

@@ -177,8 +177,8 @@ TEST_F(Journey, AClickCutsABusyLinkAndSelectsAMessageOnlyInAPause)
     startNewRun("two_phase_commit", Start::UnderLoad);
     auto& nodes = child<panels::topology::Topology>();
     QPoint at;
-    // Finds a point at which a message covers the link between the coordinator and a participant.
-    const auto findCoveredLink = [&] {
+    // Finds a point on the link between the coordinator and a participant, with `top` uppermost.
+    const auto findLink = [&](HitTarget::Kind top) {
         auto links = nodes.drawing();
         std::erase_if(links.items, [](const auto& item) {
             return item.hitTarget.kind == HitTarget::Kind::Flight;
@@ -188,15 +188,15 @@ TEST_F(Journey, AClickCutsABusyLinkAndSelectsAMessageOnlyInAPause)
                 const render::Point point{double(at.x()), double(at.y())};
                 const auto link = links.hitTest(point, 1);
                 if (link.kind == HitTarget::Kind::Link && !isClient(link.node)
-                    && !isClient(link.peer)
-                    && nodes.drawing().hitTest(point, 5).kind == HitTarget::Kind::Flight) {
+                    && !isClient(link.peer) && nodes.drawing().hitTest(point, 5).kind == top) {
                     return true;
                 }
             }
         }
         return false;
     };
-    ASSERT_TRUE(waitUntil(findCoveredLink));
+    ASSERT_TRUE(waitUntil(
+        [&] { return lastEventOf(trace::Kind::Reply) && findLink(HitTarget::Kind::Link); }));
     QTest::mouseClick(&nodes, Qt::LeftButton, {}, at);
     EXPECT_FALSE(run().cursor().message());
     ASSERT_TRUE(waitUntil([this] { return bool(lastEventOf(trace::Kind::Cut)); }));
@@ -206,7 +206,7 @@ TEST_F(Journey, AClickCutsABusyLinkAndSelectsAMessageOnlyInAPause)
     settle();
     const auto cut = lastEventOf(trace::Kind::Cut);
     ASSERT_TRUE(waitUntil([&] {
-        if (findCoveredLink()) {
+        if (findLink(HitTarget::Kind::Flight)) {
             return true;
         }
         pressKeyOf("step");

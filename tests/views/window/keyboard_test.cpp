@@ -115,8 +115,8 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
     for (auto* stop : there) {
         names << stop->accessibleName();
     }
-    for (const auto* expected : {"Topology", "Timeline", "Event filter", "Events",
-                                 "State of the node", "Client request"}) {
+    for (const auto* expected :
+         {"Topology", "Timeline", "Find words", "Events", "State of the node", "Client request"}) {
         EXPECT_FALSE(names.filter(QString::fromLatin1(expected)).isEmpty()) << expected;
     }
     EXPECT_FALSE(names.contains(QStringLiteral("Library"))) << "it is closed";

@@ -56,9 +56,14 @@ protected:
 
     void compareBranches()
     {
-        QTimer::singleShot(0, &window(), [] {
-            accept(*qobject_cast<QDialog*>(QApplication::activeModalWidget()));
+        QTimer answer;
+        QObject::connect(&answer, &QTimer::timeout, &answer, [&answer] {
+            if (const auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
+                answer.stop();
+                accept(*dialog);
+            }
         });
+        answer.start(1);
         pressKeyOf("compare");
     }
 

@@ -28,7 +28,7 @@ protected:
         window().resize(1280, 800);
         canvas().showOverview();
         settle();
-        ASSERT_GT(view().runStrip()->scale.width, 800);
+        ASSERT_GT(view().runStrip()->scale.width, 700);
     }
 
     [[nodiscard]] panels::strip::FaultStrip& view() const

@@ -319,7 +319,7 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     }
     cursor.setNode(NodeId(1));
     QTest::keyClick(&nodes, Qt::Key_Return);
-    EXPECT_EQ(nodes.findChild<QMenu*>(), nullptr);
+    EXPECT_EQ(QApplication::activePopupWidget(), nullptr);
     EXPECT_THAT(window.findChild<panels::charts::ChartsView*>()->selectedCharts(),
                 testing::AllOf(testing::Contains("gauge/lagBytes"),
                                testing::Not(testing::Contains("latency"))));

@@ -274,7 +274,7 @@ TEST_F(Opened, ObserversSeeWhyActionsAreDisabled)
         EXPECT_FALSE(window.actions()[id]->isEnabled()) << id;
         EXPECT_EQ(window.actions()[id]->toolTip(), "n1: observers cannot inject faults") << id;
     }
-    const auto* send = window.findChild<QPushButton*>(QStringLiteral("sendRequest"));
+    const auto* send = window.findChild<QWidget*>(QStringLiteral("requestMenu"));
     ASSERT_NE(send, nullptr);
     EXPECT_FALSE(send->isEnabled());
     EXPECT_EQ(send->toolTip(), "n1: requests are an operator's");

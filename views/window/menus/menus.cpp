@@ -43,15 +43,14 @@ void Menus::addMenus(const PanelSet& panels)
                          "shrink?", "follow?", "judge?",      "",         "fork",
                          "compare", "whatIf",  "experiment?", "breakIt?", "continueAsSimulation?"});
     addMenu(tr("F&aults"),
-            {"crash", "pauseNode", "", "cutLink", "partition", "slowLink", "rules", "heal",
-             "repair", "", "traffic?", "request", "line"});
+            {"crash", "pauseNode", "", "partition", "slowLink", "rules", "heal", "repair", "",
+             "traffic?", "request", "line"});
     QStringList view;
     view << panels.menuEntries(PanelCommand::Kind::Show);
     view << panels.menuEntries(PanelCommand::Kind::Navigate);
     view << QStringList{"scenarioText", ""};
     view << panels.menuEntries(PanelCommand::Kind::Toggle);
-    view << QStringList{"lamportClocks", "vectorClocks", "", "fill", "present", "",
-                        "themes",        "languages"};
+    view << QStringList{"lamportClocks", "vectorClocks", "", "present", "", "themes", "languages"};
     addMenu(tr("&View"), view);
     addMenu(tr("&Help"), {"contents", "keys", "", "firstNode", "newLesson", "", "about"});
 }

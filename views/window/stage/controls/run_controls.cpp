@@ -1,4 +1,4 @@
-#include "views/window/stage/run_controls.h"
+#include "views/window/stage/controls/run_controls.h"
 
 #include <QBoxLayout>
 #include <QMenu>

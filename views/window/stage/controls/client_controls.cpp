@@ -1,7 +1,7 @@
-#include "views/window/stage/client_controls.h"
+#include "views/window/stage/controls/client_controls.h"
 
 #include "views/common/run/stepping/act_menus.h"
-#include "views/window/stage/rate_slider.h"
+#include "views/window/stage/controls/rate_slider.h"
 
 #include <QBoxLayout>
 #include <QMenu>

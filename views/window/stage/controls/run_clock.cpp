@@ -1,4 +1,4 @@
-#include "views/window/stage/run_clock.h"
+#include "views/window/stage/controls/run_clock.h"
 
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"

@@ -1,4 +1,4 @@
-#include "views/window/stage/rate_slider.h"
+#include "views/window/stage/controls/rate_slider.h"
 
 #include <QBoxLayout>
 #include <QLabel>

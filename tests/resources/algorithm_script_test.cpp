@@ -227,7 +227,7 @@ private:
         report(bound);
         std::string box;
         for (const auto& milestone : render::milestonesOf(*m_trace, id, states)) {
-            if (milestone.rule.row == &rule) {
+            if (milestone.rule.row == &rule && box.empty()) {
                 box = render::labelTextOf(milestone.text, about(), {});
             }
         }

@@ -234,8 +234,14 @@ DecisiveSteps DecisionTracker::stepsBetween(Instant from, Instant to,
     for (const auto index : indices) {
         const auto& [fact, name, node, at, lastAt] = m_entries[index];
         const auto& [texts, remark] = m_texts.at(index);
-        steps.listed.push_back({fact.event, at, lastAt, node, std::string(name), fact.rule.decision,
-                                fact.similar + 1, texts.sentence, texts.label, remark});
+        auto lastEffect = fact.event;
+        while (lastEffect < m_collected
+               && (*m_trace)[EventId(lastEffect.value + 1)].cause == fact.event) {
+            ++lastEffect.value;
+        }
+        steps.listed.push_back({fact.event, lastEffect, at, lastAt, node, std::string(name),
+                                fact.rule.decision, fact.similar + 1, texts.sentence, texts.label,
+                                remark});
     }
     return steps;
 }

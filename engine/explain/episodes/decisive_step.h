@@ -12,6 +12,7 @@ namespace lightcone::explain::episodes {
 struct DecisiveStep
 {
     EventId event{};
+    EventId lastEffect{}; ///< the last of the writes, notes and messages that follow at once
     Instant at{};
     Instant lastAt{}; ///< the time of the last repeat
     NodeId node{};

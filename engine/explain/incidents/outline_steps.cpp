@@ -8,17 +8,20 @@ namespace {
 using episodes::EpisodeKind;
 using episodes::EpisodeType;
 
-/// Returns the step that the episode's title reports: the win of an election, or the beginning of
-/// an episode of the protocol. Returns none for other episodes.
+/// Returns the event that the episode's title reports: a node's becoming leader, or a momentary
+/// episode of the protocol. Returns none for other episodes.
 EventId stepInTitleOf(const episodes::Episode& episode)
 {
     if (episode.dropped || episode.count != 1) {
         return {};
     }
-    const bool isWin = episode.isWon || episode.is(EpisodeType::Elected, EpisodeType::Failover);
-    return isWin && !episode.evidence.empty()     ? episode.evidence.back()
-        : episode.kind == EpisodeKind::OfProtocol ? episode.event
-                                                  : EventId{};
+    const bool namesLeader = episode.is(EpisodeType::Elected, EpisodeType::Failover)
+        || (episode.kind == EpisodeKind::Start && !episode.nodes.empty());
+    if (namesLeader && !episode.evidence.empty()) {
+        return episode.evidence.back();
+    }
+    const bool isMoment = episode.from == episode.to && !episode.open;
+    return episode.kind == EpisodeKind::OfProtocol && isMoment ? episode.event : EventId{};
 }
 
 bool isListedAfter(const RunOutline::Entry& entry, const episodes::DecisiveStep& step)
@@ -53,9 +56,9 @@ stepsAroundEntries(std::span<const RunOutline::Entry> entries, const episodes::D
         while (next < entries.size() && !isListedAfter(entries[next], step)) {
             ++next;
         }
-        const auto title = std::ranges::find(reported, step.event);
-        if (title != reported.end() && step.decision == node::Decision::Unusual
-            && step.count == 1) {
+        const auto title = std::ranges::find_if(
+            reported, [&](EventId each) { return each >= step.event && each <= step.lastEffect; });
+        if (title != reported.end() && step.decision != node::Decision::Loss && step.count == 1) {
             // The title stands for one fact. A further fact of the same step keeps its line.
             reported.erase(title);
         } else {

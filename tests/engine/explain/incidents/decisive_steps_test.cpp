@@ -125,6 +125,14 @@ TEST(DecisiveSteps, TheFirstElectionIsListedOnce)
     EXPECT_THAT(decisionLinesOf(run, "leads"), testing::IsEmpty());
 }
 
+TEST(DecisiveSteps, AStepThatAnEpisodeReportsIsNotRepeated)
+{
+    const ReportedRun run("cluster replication\nrun 1s\ncrash n1 for 1s\nrun 3s\n");
+    EXPECT_TRUE(std::ranges::contains(run.story.decisions.listed, "admits", &DecisiveStep::name));
+    EXPECT_THAT(decisionLinesOf(run, "admits"), testing::IsEmpty());
+    EXPECT_THAT(decisionLinesOf(run, "takesRole"), ElementsAre(testing::StartsWith("n2 ")));
+}
+
 TEST(DecisiveSteps, ALongListKeepsTheUnusualOnesAndTheNewest)
 {
     std::string scenario = "cluster raft nodes=3\nrun 1s\n";

@@ -115,18 +115,6 @@ StepLabel milestoneLabelOf(const trace::Trace& trace, EventId step,
             add(valueDisplayText(changes.front().entry, trace.about(), vocabulary), true);
         }
     }
-    // A box that names only a loss would hide the entry that takes its place.
-    const auto appended = std::ranges::find(changes, LogChange::Kind::Appended, &LogChange::kind);
-    if (milestones.size() == 1 && milestones.front().rule.decision == node::Decision::Loss
-        && !label.texts.empty() && appended != changes.end()) {
-        auto stored = fillRuleTemplate("stores {entry}", trace, step, {},
-                                       {.entry = &appended->entry}, vocabulary);
-        if (appended->last > appended->first) {
-            stored.text += " (+" + withThousandsSeparators(appended->last - appended->first) + ")";
-        }
-        label.texts.back().text += ",";
-        add(std::move(stored.text), false);
-    }
     return label;
 }
 

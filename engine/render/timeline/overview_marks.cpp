@@ -1,9 +1,27 @@
 #include "engine/render/timeline/overview_marks.h"
 
+#include "engine/render/drawing/fitting.h"
+
 #include <algorithm>
 #include <cmath>
 
 namespace lightcone::render {
+namespace {
+
+/// The labels of meters reserve no space, so the drawn texts are checked themselves.
+bool meetsOtherText(const OverviewFrame& frame, Point at, const std::string& label)
+{
+    const auto bounds =
+        textBounds(frame.measure,
+                   TextItem{at, label, ColorRole::Text, OverviewFrame::fontSize, Typeface::UiBold});
+    return std::ranges::any_of(frame.drawing.items, [&](const DrawingItem& item) {
+        const auto* text = std::get_if<TextItem>(&item.shape);
+        return text != nullptr && std::abs(text->at.y - at.y) < 2 * OverviewFrame::fontSize
+            && textBounds(frame.measure, *text).overlaps(bounds);
+    });
+}
+
+} // namespace
 
 void drawDecisionMarks(OverviewFrame& frame, const std::vector<NodeId>& nodes, double y,
                        double pitch)
@@ -41,9 +59,13 @@ void drawDecisionMarks(OverviewFrame& frame, const std::vector<NodeId>& nodes, d
         // The mark sits on the band's upper edge, so that it hides no letter of the band's label.
         frame.drawing.add(RectItem{{x - size / 2, top - size / 2, size, size}, size / 2, {color}},
                           target);
-        if (!mark->label.empty()
-            && !frame.tryDrawLabel({x + size, top - 3}, mark->label, color, target)) {
-            frame.tryDrawLabel({x + size, top + 5}, mark->label, color, target);
+        for (const double baseline : {top - 3, top + 5}) {
+            const Point at{x + size, baseline};
+            if (mark->label.empty()
+                || (!meetsOtherText(frame, at, mark->label)
+                    && frame.tryDrawLabel(at, mark->label, color, target))) {
+                break;
+            }
         }
     }
 }

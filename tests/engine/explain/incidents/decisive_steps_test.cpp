@@ -178,7 +178,7 @@ TEST(DecisiveSteps, TheChoicesOfALectureAreNamedByTheirPoint)
             session::latestHeadline({run.trace(), run.recording.states.get(), stop, {}}, first)
                 .title;
     }
-    EXPECT_THAT(titles[12], AllOf(testing::StartsWith("n2 "), HasSubstr("x=1"), HasSubstr("2 ")));
+    EXPECT_THAT(titles[12], testing::StartsWith("n4 stores x=1"));
     EXPECT_THAT(titles[24], AllOf(testing::StartsWith("n2 "), HasSubstr("leader of term 2")));
     EXPECT_THAT(titles[32], AllOf(testing::StartsWith("n1 discards x=2"), HasSubstr("entry 3")));
 }

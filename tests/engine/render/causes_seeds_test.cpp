@@ -224,17 +224,17 @@ TEST(LaneMarks, ShowEntriesAndVotes)
 {
     const auto marks = laneMarksIn(overwritingRun);
     EXPECT_THAT(marks,
-                testing::IsSupersetOf(
-                    {"n2 votes n1", "n2 no-op", "n1 commits no-op", "n1 x=1", "n1 ~x=1"}));
+                testing::IsSupersetOf({"n2 votes n1", "n2 no-op", "n1 commits no-op", "n1 x=1",
+                                       "n1 discards x=1, stores no-op"}));
     EXPECT_THAT(marks, testing::Not(testing::Contains("n1 commits x=1")));
 }
 
 TEST(LaneMarks, ShowDecisionsAndSagaSteps)
 {
-    EXPECT_THAT(
-        laneMarksIn("cluster two_phase_commit\nrun 5ms\n"
-                    "request transact [write a 1, write b 1]\nrun 100ms\n"),
-        testing::IsSupersetOf({"p1 T1: yes", "p2 T1: yes", "tm1 T1: commit", "p1 T1: commit"}));
+    EXPECT_THAT(laneMarksIn("cluster two_phase_commit\nrun 5ms\n"
+                            "request transact [write a 1, write b 1]\nrun 100ms\n"),
+                testing::IsSupersetOf(
+                    {"p1 T1: in doubt", "p2 T1: in doubt", "tm1 T1: commit", "p1 T1: commit"}));
     EXPECT_THAT(laneMarksIn("cluster saga\nrequest start trip {price=9000}\nrun 100ms\n"),
                 testing::IsSupersetOf(
                     {"flights seat done", "cards pay declined", "flights seat compensated"}));

@@ -16,6 +16,7 @@
 
 #include <QClipboard>
 #include <QTableView>
+#include <QTextDocumentFragment>
 
 #include <gmock/gmock.h>
 
@@ -112,7 +113,9 @@ TEST_P(JourneyInEachProtocol, EnterAnswersARequest)
                       highest)
                 << title.title;
             EXPECT_THAT(title.title, testing::Not(HasSubstr("?")));
-            EXPECT_THAT(visibleText(), HasSubstr(title.title));
+            const auto shown =
+                QTextDocumentFragment::fromHtml(window().findChild<QLabel*>("lastStep")->text());
+            EXPECT_THAT(shown.toPlainText().simplified().toStdString(), HasSubstr(title.title));
         }
         return bool(lastEventOf(trace::Kind::Reply));
     });

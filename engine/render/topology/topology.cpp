@@ -52,6 +52,23 @@ void drawHint(LinkCanvas& canvas)
     }
 }
 
+/// Lets the labels of messages use the parts of the captions that have no text now.
+void releaseEmptyCaptions(LinkCanvas& canvas)
+{
+    for (const auto& [node, caption] : canvas.layout.captions) {
+        if (gaugeSpaceOf(canvas.context.options, canvas.layout.size) == 0) {
+            std::erase(canvas.occupied, caption.rect);
+        }
+    }
+    for (const auto& item : canvas.drawing.items) {
+        const auto* text = std::get_if<TextItem>(&item.shape);
+        if (text != nullptr && item.hitTarget.kind != HitTarget::Kind::Link
+            && canvas.layout.captions.contains(item.hitTarget.node)) {
+            canvas.occupied.push_back(textBounds(canvas.context.measure, *text).grown(2));
+        }
+    }
+}
+
 /// Draws a frame around each region's cards, unless the frame would overlap other cards. Returns
 /// the regions' names as a separate drawing, because they must be painted over the links.
 Drawing drawRegions(LinkCanvas& wiring, std::vector<Rect>& frames)
@@ -181,6 +198,7 @@ TopologyPicture::TopologyPicture(const trace::RunInfo& about, const trace::Clust
     drawing.addDrawing(std::move(groupTags), {});
     drawHeader(drawing, canvas.context);
     drawHint(canvas);
+    releaseEmptyCaptions(canvas);
     m_background.addDrawing(m_parts->takeDrawing(), {});
 }
 

@@ -252,13 +252,18 @@ std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
     if (outer.cards() < 4) {
         return std::nullopt;
     }
-    Centres centres;
-    if (outer.cards() >= count) {
-        for (int place = 0; place < static_cast<int>(count); ++place) {
-            const double i = place;
-            centres.push_back(outer.at(i / count));
+    const auto spread = [](Centres& centres, const CardCurve& track, std::size_t cards,
+                           double phase) {
+        for (std::size_t i = 0; i < cards; ++i) {
+            centres.push_back(
+                track.at((static_cast<double>(i) + phase) / static_cast<double>(cards)));
         }
-        return fits(space, centres) ? std::optional(centres) : std::nullopt;
+    };
+    if (Centres centres; outer.cards() >= count) {
+        spread(centres, outer, space.count, 0);
+        if (fits(space, centres)) {
+            return centres;
+        }
     }
     // The cards do not fit on one ring, so spread them over an outer and an inner ring with equal
     // spacing.
@@ -271,15 +276,19 @@ std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
     const CardCurve within(inner, space.card, curve);
     const double outside =
         std::min(count, std::ceil(count * outer.cards() / (outer.cards() + within.cards())));
-    for (int place = 0; place < static_cast<int>(outside); ++place) {
-        const double i = place;
-        centres.push_back(outer.at(i / outside));
+    // Whether two cards touch at a corner of a ring depends on their exact places, so try several.
+    const auto capacity = std::min(space.count - 1, static_cast<std::size_t>(outer.cards()));
+    for (auto cards = static_cast<std::size_t>(outside); cards <= capacity; ++cards) {
+        for (const double phase : {0.0, 0.5}) {
+            Centres centres;
+            spread(centres, outer, cards, phase);
+            spread(centres, within, space.count - cards, phase);
+            if (fits(space, centres)) {
+                return centres;
+            }
+        }
     }
-    for (int place = static_cast<int>(outside); place < static_cast<int>(count); ++place) {
-        const double i = place;
-        centres.push_back(within.at((i - outside) / (count - outside)));
-    }
-    return fits(space, centres) ? std::optional(centres) : std::nullopt;
+    return std::nullopt;
 }
 
 /// Arranges the cards in a grid. This is the fallback if no other layout fits.
@@ -474,7 +483,7 @@ std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
         const double width =
             part.isChain ? std::clamp(widthWith(82), 0.75 * maximum, maximum) : maximum;
         const double pitch = std::min((area.width - width) / std::max(1.0, count - 1),
-                                      width + (part.isChain ? 160 : 56));
+                                      width + (part.isChain ? 160 : 82));
         for (std::size_t i = 0; i < part.count; ++i) {
             const double away = static_cast<double>(i) - (count - 1) / 2;
             const double x = area.centre().x + (part.backwards ? -away : away) * pitch;

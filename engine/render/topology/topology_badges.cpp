@@ -100,7 +100,7 @@ private:
         const double width = textBounds(m_context.measure, text).width + 14;
         const double x =
             std::max(card.centre().x - width / 2, isCrashed && !isDisc ? card.x + 8 : 6.0);
-        const double y = isBelow ? card.y + card.height - 4 : card.y - (isDisc ? 14 : 11);
+        const double y = isBelow ? card.y + card.height - 4 : card.y - (isDisc ? 15 : 11);
         const Rect tag{std::max(6.0, std::min(x, m_context.options.width - width - 6)), y, width,
                        badgeHeight};
         text.at = {tag.centre().x, tag.centre().y + 0.35 * text.size};

@@ -239,18 +239,22 @@ std::optional<LinkPath> LinkCanvas::findPath(NodeId from, NodeId to) const
     return straight;
 }
 
-bool LinkCanvas::tryReserve(const Rect& rect)
+bool LinkCanvas::isFree(const Rect& rect) const
 {
     const auto& options = context.options;
-    const bool isFree = rect.x >= 0 && rect.y >= options.toolbarHeight
-        && rect.x + rect.width <= options.width && rect.y + rect.height <= options.height
-        && std::ranges::none_of(occupied, [inner = rect.grown(-0.01)](const Rect& other) {
-                            return other.overlaps(inner);
-                        });
-    if (isFree) {
-        occupied.push_back(rect);
+    const auto inner = rect.grown(-0.01);
+    return rect.x >= 0 && rect.y >= options.toolbarHeight && rect.x + rect.width <= options.width
+        && rect.y + rect.height <= options.height
+        && std::ranges::none_of(occupied, [&](const Rect& other) { return other.overlaps(inner); });
+}
+
+bool LinkCanvas::tryReserve(const Rect& rect)
+{
+    if (!isFree(rect)) {
+        return false;
     }
-    return isFree;
+    occupied.push_back(rect);
+    return true;
 }
 
 std::optional<Rect> LinkCanvas::reserveNear(Point at, double width, double height, double farthest)

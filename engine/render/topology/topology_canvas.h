@@ -58,8 +58,10 @@ struct LinkCanvas
     /// either is missing.
     [[nodiscard]] std::optional<LinkPath> pathBetween(NodeId from, NodeId to) const;
 
-    /// Reserves the rectangle if it is inside the picture and overlaps no card or label. Returns
-    /// whether it did.
+    /// Returns true if the rectangle is inside the picture, and overlaps no card or label.
+    [[nodiscard]] bool isFree(const Rect&) const;
+
+    /// Reserves the rectangle if it is free. Returns whether it did.
     bool tryReserve(const Rect&);
 
     /// Reserves a free rectangle of that size, as near to the point as can be found.

@@ -149,7 +149,7 @@ private:
     }
 
     /// Draws the role. Returns its width.
-    double writeRole(Point at, Align align, double room, std::string role)
+    double writeRole(Point at, Align align, double room)
     {
         if (m_texts.isRoleCovered) {
             // The width is fixed, so that it does not reveal the role.
@@ -162,7 +162,7 @@ private:
         const bool isBold = !m_texts.isDown && !m_texts.hasPlainRole()
             && (m_layout.hasDiscs || m_texts.tone == Tone::Strong);
         const auto roleColor = isBold ? color().value_or(m_texts.roleColor) : m_texts.roleColor;
-        return write({at, std::move(role), roleColor, roleFontSize,
+        return write({at, m_texts.role, roleColor, roleFontSize,
                       isBold ? Typeface::UiBold : Typeface::Ui, align},
                      room);
     }
@@ -201,30 +201,29 @@ private:
         const auto nameColor = isFilled() ? ColorRole::Panel
             : m_texts.isDown              ? ColorRole::Muted
                                           : ColorRole::Text;
-        const double epochRoom = m_rect.width - 7;
-        const bool holdsEpoch = !isSmall && !m_texts.epoch.empty()
-            && m_context.measure.width(m_texts.epoch, Typeface::Ui, minCardFontSize) <= epochRoom;
+        const double epochRoom = m_rect.width - 5;
+        const bool holdsEpoch = !isSmall && !m_texts.epoch.empty();
         auto name = fitText(m_context.measure,
                             {centre, m_texts.name, nameColor, isSmall ? 12.0 : 15.0,
                              Typeface::UiBold, Align::Centre},
                             m_rect.width - (isSmall ? 3 : 8));
         name.at.y += holdsEpoch ? -1 : 0.35 * name.size;
         add(std::move(name));
-        if (holdsEpoch) {
-            writeEpoch({centre.x, centre.y + 12}, Align::Centre, epochRoom, nameColor);
+        const Point below{centre.x, centre.y + 12};
+        if (holdsEpoch && !writeEpoch(below, Align::Centre, epochRoom, nameColor)) {
+            // The legend gives the epoch's name.
+            write({below, m_texts.epoch.substr(m_texts.epoch.rfind(' ') + 1), nameColor, 10.5,
+                   Typeface::Ui, Align::Centre},
+                  epochRoom);
         }
         if (const auto caption = m_layout.captions.find(m_node.id);
             caption != m_layout.captions.end()) {
-            const bool repeats = !holdsEpoch && !m_texts.epoch.empty();
-            drawCaption(caption->second,
-                        !repeats                   ? m_texts.role
-                            : m_texts.role.empty() ? m_texts.epoch
-                                                   : m_texts.role + " · " + m_texts.epoch);
+            drawCaption(caption->second);
         }
     }
 
     /// Draws the role and the fact beside the disc. The role has a fixed line next to the disc.
-    void drawCaption(const NodeCaption& caption, std::string role)
+    void drawCaption(const NodeCaption& caption)
     {
         using Side = NodeCaption::Side;
         const auto& rect = caption.rect;
@@ -238,8 +237,8 @@ private:
         const auto count = static_cast<std::size_t>(textHeight / nodeLineHeight) - 1;
         const bool isAbove = caption.side == Side::Above;
         const double roleBase = isAbove ? rect.y + rect.height - 5 : rect.y + 11;
-        const bool hasRole = m_texts.isRoleCovered || !role.empty();
-        writeRole({x, roleBase}, align, rect.width, std::move(role));
+        const bool hasRole = m_texts.isRoleCovered || !m_texts.role.empty();
+        writeRole({x, roleBase}, align, rect.width);
         const auto lines = static_cast<double>(factLines(rect.width, count).size());
         const double skipped = hasRole ? 1 : 0;
         writeFact({x, roleBase + nodeLineHeight * (isAbove ? 1 - lines - skipped : skipped)}, align,
@@ -269,7 +268,7 @@ private:
         const bool hasEpoch =
             writeEpoch({m_right, base}, Align::Right, room - nameWidth - 5, epochColor);
         base += nodeLineHeight + 1;
-        const double roleWidth = writeRole({m_left, base}, Align::Left, room, m_texts.role);
+        const double roleWidth = writeRole({m_left, base}, Align::Left, room);
         const bool hasEpochBelow = !hasEpoch
             && writeEpoch({m_right, base}, Align::Right, room - roleWidth - 5, epochColor);
         base += roleWidth > 0 || hasEpochBelow ? nodeLineHeight : 0;

@@ -30,7 +30,7 @@ UnitLayout layOutInUnits(const ShownCluster&, const TopologyOptions&);
 node::Layout layoutOf(const trace::RunInfo&);
 
 /// The height reserved for the name of a region, above its cards.
-constexpr double regionHeading = 21;
+constexpr double regionHeading = 26;
 
 /// Returns true if the picture is so wide that the clients are on the left. A lesson's clients have
 /// full cards, which need more width.

@@ -14,6 +14,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace lightcone::render {
@@ -532,6 +533,14 @@ private:
             }
         }
         const bool labelsAll = m_options.labelsMessages && m_canvas.layout.size != CardSize::Small;
+        // The message that arrives last carries the label, which thus never changes its link. Among
+        // equals, the outermost link has the most room.
+        const auto rankOf = [this](const LabelGroup& group) {
+            const auto middle = group.carrier->wire.at(0.5);
+            return std::tuple(
+                group.isHighlighted, group.carrier->flight->due,
+                std::hypot(middle.x - m_options.width / 2, middle.y - m_options.height / 2));
+        };
         std::map<std::pair<NodeId, std::string>, LabelGroup> broadcasts;
         for (const auto& message : messages) {
             const auto& flight = *message.flight;
@@ -544,9 +553,7 @@ private:
             const LabelGroup own{&message, isHighlighted, isHighlighted};
             auto& group =
                 broadcasts.try_emplace({flight.from, message.style.label.text}, own).first->second;
-            // The message that arrives last carries the label, which thus never changes its link.
-            if (std::pair(isHighlighted, flight.due)
-                > std::pair(group.isHighlighted, group.carrier->flight->due)) {
+            if (rankOf(own) > rankOf(group)) {
                 group = own;
             }
         }
@@ -560,25 +567,6 @@ private:
         return groups;
     }
 
-    /// Returns the ideal place of a label: beside its dot, on the outer side of the link.
-    [[nodiscard]] MovingLabel idealLabelOf(const VisibleMessage& message, double width) const
-    {
-        const auto ahead = message.wire.direction();
-        const auto middle = message.wire.at(0.5);
-        Point side{-ahead.y, ahead.x};
-        if (side.x * (middle.x - m_options.width / 2) + side.y * (middle.y - m_options.height / 2)
-            < 0) {
-            side = {-side.x, -side.y};
-        }
-        const double gap = message.radius() + 3;
-        const double away = std::min((width / 2 + gap) / std::max(0.01, std::abs(side.x)),
-                                     (pillHeight / 2 + gap) / std::max(0.01, std::abs(side.y)));
-        return {{message.at.x + side.x * away, message.at.y + side.y * away},
-                message.wire.points.back(),
-                width,
-                pillHeight};
-    }
-
     void drawLabels(const std::vector<VisibleMessage>& messages)
     {
         const auto groups = labelGroupsOf(messages);
@@ -586,12 +574,6 @@ private:
             messages, [this](const VisibleMessage& each) { return isHovered(*each.flight); });
         if (groups.empty() && hovered == messages.end()) {
             return;
-        }
-        for (const auto& message : messages) {
-            if (message.number == 0 && !message.isRoutine()) {
-                m_canvas.occupied.push_back(
-                    Rect{message.at.x, message.at.y}.grown(message.radius()));
-            }
         }
         const auto drawn = drawLabelsOf(groups);
         if (hovered == messages.end() || hovered->style.label.text.empty()) {
@@ -614,8 +596,9 @@ private:
         std::vector<MovingLabel> labels;
         for (const auto& group : groups) {
             texts.push_back(pillText(measure, group.carrier->style.label, group.isWhole));
-            labels.push_back(
-                idealLabelOf(*group.carrier, textBounds(measure, texts.back()).width + 14));
+            labels.push_back(labelBesideLink(
+                m_canvas, group.carrier->wire, group.carrier->share, group.carrier->radius() + 3,
+                textBounds(measure, texts.back()).width + 14, pillHeight));
         }
         const auto places =
             resolveLabelOverlaps(labels, m_canvas.occupied, m_options.width, m_options.height);

@@ -35,7 +35,67 @@ void move(Rect& rect, Point by, double share)
     rect.y += by.y * share;
 }
 
+/// A part of a link beside which a label has room.
+struct LabelTrack
+{
+    Point offset{}; ///< from the link to the label's centre
+    double from = 0; ///< shares of the link
+    double to = 0;
+};
+
+/// Adds the tracks on the side of the link that the unit vector `side` points to.
+void addLabelTracks(std::vector<LabelTrack>& tracks, const LinkCanvas& canvas, const LinkPath& link,
+                    Point side, double gap, const MovingLabel& label)
+{
+    constexpr int samples = 20;
+    const double away = std::min((label.width / 2 + gap) / std::max(0.01, std::abs(side.x)),
+                                 (label.height / 2 + gap) / std::max(0.01, std::abs(side.y)));
+    const Point offset{side.x * away, side.y * away};
+    bool wasFree = false;
+    for (int sample = 0; sample <= samples; ++sample) {
+        const double share = 1.0 * sample / samples;
+        const auto at = link.at(share);
+        const bool isFree =
+            canvas.isFree({at.x + offset.x - label.width / 2, at.y + offset.y - label.height / 2,
+                           label.width, label.height});
+        if (isFree && wasFree) {
+            tracks.back().to = share;
+        } else if (isFree) {
+            tracks.push_back({offset, share, share});
+        }
+        wasFree = isFree;
+    }
+}
+
 } // namespace
+
+MovingLabel labelBesideLink(const LinkCanvas& canvas, const LinkPath& link, double share,
+                            double gap, double width, double height)
+{
+    const auto& options = canvas.context.options;
+    MovingLabel label{link.at(share), link.points.back(), width, height};
+    const auto middle = link.at(0.5);
+    Point outer{-link.direction().y, link.direction().x};
+    if (outer.x * (middle.x - options.width / 2) + outer.y * (middle.y - options.height / 2) < 0) {
+        outer = {-outer.x, -outer.y};
+    }
+    std::vector<LabelTrack> tracks;
+    addLabelTracks(tracks, canvas, link, outer, gap, label);
+    // The inner side has the other links, so a track there counts only half.
+    const auto outerCount = std::ssize(tracks);
+    addLabelTracks(tracks, canvas, link, {-outer.x, -outer.y}, gap, label);
+    // In manual stepping, the dots stand still, so the nearest track is the best.
+    const auto costOf = [&](const LabelTrack& track) {
+        return !options.choices.empty()
+            ? std::abs(std::clamp(share, track.from, track.to) - share)
+            : (track.from - track.to) * (&track - tracks.data() < outerCount ? 1 : 0.5);
+    };
+    if (const auto best = std::ranges::min_element(tracks, {}, costOf); best != tracks.end()) {
+        const auto at = link.at(std::clamp(share, best->from, best->to));
+        label.centre = {at.x + best->offset.x, at.y + best->offset.y};
+    }
+    return label;
+}
 
 std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>& labels,
                                        const std::vector<Rect>& occupied, double width,

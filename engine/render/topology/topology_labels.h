@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/drawing/drawing.h"
+#include "engine/render/topology/topology_canvas.h"
 
 #include <vector>
 
@@ -14,6 +14,12 @@ struct MovingLabel
     double width = 0;
     double height = 0;
 };
+
+/// Returns the label's place beside the link, next to a dot that has travelled that share of the
+/// link. `gap` is the distance from the dot's centre. The label slides along the part of the link
+/// beside which there is room, and waits at that part's ends, so that it never jumps.
+MovingLabel labelBesideLink(const LinkCanvas&, const LinkPath&, double share, double gap,
+                            double width, double height);
 
 /// Pushes labels off each other and off the given rectangles, each by as little as possible. A
 /// small move of the labels changes the result only a little, so that the eye can follow them.

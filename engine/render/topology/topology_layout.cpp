@@ -369,7 +369,7 @@ std::optional<CardArrangement> seatWithClientsInRegions(const MemberRows& cast,
 {
     constexpr double narrowest = 112;
     const auto area = wholeAreaOf(options);
-    for (auto choice : std::span(cardChoices).subspan(1)) {
+    for (auto choice : std::span(cardChoices).subspan(cast.rows.empty() ? 2 : 1)) {
         choice.extent.width = std::max(choice.extent.width, narrowest);
         choice.narrowest = narrowest;
         if (auto places = layOutInRegions(cast, area, staged(choice, options))) {

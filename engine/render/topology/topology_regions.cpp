@@ -36,8 +36,7 @@ void layOutClientsInRegions(TopologyLayout& layout, const trace::RunInfo& about,
         for (const auto client : corner ? clients : std::span<const NodeId>()) {
             if (std::ranges::contains(region.nodes, client)) {
                 first = first ? first : client;
-                layout.clients[client] = {corner->x, corner->y - regionHeading + 3, tagWidth,
-                                          regionHeading - 6};
+                layout.clients[client] = {corner->x, corner->y - regionHeading + 3, tagWidth, 15};
                 layout.clientTags[client] = first;
             }
         }

@@ -8,8 +8,6 @@
 namespace lightcone::render {
 namespace {
 
-constexpr double timerRingWidth = 3;
-
 /// Returns the outline of a rounded rectangle, clockwise from the middle of its top edge.
 std::vector<Point> roundedOutline(const Rect& rect, double radius)
 {
@@ -87,7 +85,8 @@ void drawTimerRing(LinkCanvas& canvas, const ShownMember& member, const ChoiceMa
     const double share = remainingShareOf(*member.texts.timer, canvas.context.options.now);
     const auto& highlights = canvas.context.highlights;
     const bool isSelected = choice != nullptr && choice->isSelected;
-    const Stroke stroke{ColorRole::Cursor, timerRingWidth + (isSelected ? 1.5 : 0), Dash::Solid,
+    const double width = canvas.layout.isDisc(node) ? 3 : 2.2; // a card's ring is much longer
+    const Stroke stroke{ColorRole::Cursor, width + (isSelected ? 1.5 : 0), Dash::Solid,
                         highlights.isActive() && !highlights.hasNode(node) ? 0.55 : 1};
     auto& drawing = canvas.drawing;
     HitTarget target{HitTarget::Kind::Node, {}, node};

@@ -376,6 +376,10 @@ TEST(Topology, TextsStayWithinTheirCardsOrCaptions)
                 continue;
             }
             auto card = *layout.find(item.hitTarget.node);
+            if (layout.size == CardSize::Small && text->text.starts_with("candidate")) {
+                EXPECT_FALSE(card.contains(text->at)) << "a small node's role is a badge";
+                continue;
+            }
             if (const auto caption = layout.captions.find(item.hitTarget.node);
                 caption != layout.captions.end() && !card.contains(text->at)) {
                 card = caption->second.rect;

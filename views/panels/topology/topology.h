@@ -233,7 +233,7 @@ private:
     NodeId m_dragged{};
     QPointF m_pressed;
     common::run::TraceScoped<render::HitTarget> m_pressedSubject{m_run};
-    bool m_pressedBackground = false; ///< true if the last press hit nothing, and used no tool
+    bool m_pressedElement = false; ///< true if the last press hit an element, or used a tool
     QPointF m_grip; ///< from the card's centre to where the drag began
     QPointF m_lineEnd;
     Qt::KeyboardModifiers m_modifiers;

@@ -47,7 +47,7 @@ void Topology::mousePressEvent(QMouseEvent* event)
     m_pressed = event->position();
     m_modifiers = event->modifiers();
     const auto subject = *m_pressedSubject = subjectAt(m_pressed);
-    m_pressedBackground = subject.kind == HitTarget::Kind::None && tool() == FaultTool::None;
+    m_pressedElement = subject.kind != HitTarget::Kind::None || tool() != FaultTool::None;
     if (isOnDivider(m_pressed)) {
         m_drag = DragMode::Divider;
     } else if (const auto choice = choiceOf(subject)) {
@@ -188,7 +188,7 @@ void Topology::mouseDoubleClickEvent(QMouseEvent* event)
     } else if (isOnDivider(event->position())) {
         setNodesShare(0);
         emit nodesShareChanged();
-    } else if (m_pressedBackground) {
+    } else if (!m_pressedElement && subjectAt(event->position()).kind == HitTarget::Kind::None) {
         if (m_zoom.factor > 1) {
             setZoom({});
         } else {

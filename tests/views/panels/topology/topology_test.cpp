@@ -52,6 +52,12 @@ protected:
         }
     }
 
+    void healLinks()
+    {
+        std::const_pointer_cast<trace::ClusterState>(run.state())->links.clear();
+        emit run.selectionChanged(); // redraws the state
+    }
+
     QPoint centreOf(std::uint32_t node)
     {
         const auto centre = view->layout().nodes.at(NodeId(node)).centre();
@@ -154,6 +160,7 @@ TEST_F(ShownTopology, AClickOnALinkCutsItAndWithShiftOneWay)
 
 TEST_F(ShownTopology, ALineAcrossLinksPartitions)
 {
+    healLinks();
     const auto first = centreOf(1);
     const int y = (first.y() + std::min(centreOf(2).y(), centreOf(3).y())) / 2;
     QTest::mousePress(view.get(), Qt::LeftButton, {}, {20, y});
@@ -166,6 +173,7 @@ TEST_F(ShownTopology, ALineAcrossLinksPartitions)
 
 TEST_F(ShownTopology, ThePartitionToolSaysWhatToDoUntilItIsDone)
 {
+    healLinks();
     auto* button = &view->toolbar().buttonOf(FaultTool::Partition);
     ASSERT_TRUE(button->isVisible());
     const auto items = view->drawing().items.size();

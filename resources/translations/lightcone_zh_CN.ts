@@ -5207,7 +5207,7 @@
     </message>
     <message>
         <source>“%1” kills a real process, and this window cannot restart that process. The node stays down until you, or a service manager, start it on its own machine.</source>
-        <translation>“%1”会终止一个真实进程，而本窗口无法重启该进程。在你或服务管理器于该节点所在的机器上启动它之前，节点将一直处于停机状态。</translation>
+        <translation>“%1”会终止一个真实进程，而本窗口无法重启该进程。在你或服务管理器于该节点所在的机器上启动它之前，节点将一直处于崩溃状态。</translation>
     </message>
 </context>
 <context>

@@ -203,7 +203,7 @@ TEST(StagedNodes, AMarkLeavesTheSignsOfACrashVisible)
         }
     }
     ASSERT_EQ(green.size(), 1U) << "a tag, and no frame";
-    EXPECT_GT(green[0].rect.x, cross.value().x + 7);
+    EXPECT_FALSE(green[0].rect.overlaps(Rect{cross.value().x, cross.value().y}.grown(7)));
 }
 
 /// Draws a group around each list of nodes. Returns the nodes that lie in each coloured area.

@@ -4690,6 +4690,10 @@
         <source>Deliver or drop the selected group</source>
         <translation>投递或丢弃选中的一组消息</translation>
     </message>
+    <message>
+        <source>Hide or show previews and future steps</source>
+        <translation>隐藏或显示预览和之后的步骤</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::dialogs::general::LinkDialog</name>

@@ -125,6 +125,7 @@ std::vector<ShortcutsDialog::ShortcutGroup> ShortcutsDialog::focusShortcuts()
           row("Shift+Enter  Shift+D", tr("Deliver or drop the selected group")),
           row("D  U  L  H", tr("Drop, duplicate, delay or hold the message")),
           row("A", tr("Deliver all messages in flight")), row("R", tr("Send a request")),
+          row("P", tr("Hide or show previews and future steps")),
           row("S", tr("Show or hide disk syncs"))}},
         {tr("In the Events and In flight lists"),
          {row("↑  ↓", tr("One line up or down")), row("PgUp  PgDown", tr("Scroll by a page")),

@@ -1,5 +1,6 @@
 #include "engine/render/timeline/timeline_index.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/names.h"
 #include "engine/trace/capabilities.h"
@@ -83,7 +84,8 @@ bool TimelineIndex::isSentByUser(const trace::Event& request)
         return false;
     }
     const auto line = trace::textOf(events[act]);
-    m_loadAct = line == "load" || line.starts_with("load ") ? act : m_loadAct;
+    m_loadAct =
+        faults::actions::splitVerb(line).verb == faults::actions::Verb::Load ? act : m_loadAct;
     return act != m_loadAct;
 }
 

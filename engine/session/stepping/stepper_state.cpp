@@ -106,8 +106,10 @@ bool StepperState::isListed(std::size_t index) const
     }
     const auto& entry = list().entries[index];
     const auto kind = list().groups[entry.group].kind;
-    const bool isFoldable = entry.bundle || kind == ChoiceGroup::Kind::RoutineTimers;
-    return !isFoldable || index == list().proposed || m_options.*SteppingOptions::unfolding(kind);
+    const bool isFolded = entry.bundle
+        ? !m_options.showsRoutineMessages
+        : kind == ChoiceGroup::Kind::RoutineTimers && !m_options.showsRoutineTimers;
+    return !isFolded || index == list().proposed;
 }
 
 std::vector<std::size_t> StepperState::listedEntries() const

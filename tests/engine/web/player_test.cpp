@@ -383,9 +383,11 @@ TEST(Player, ASmallStageHasRoomForNodesAndBoard)
     EXPECT_NE(reader.pictures[2].at("place").at(3), 0);
 }
 
+/// The page first plays for a moment, in which no timer of this cluster fires.
 Reader inAnElection()
 {
-    Reader reader(runOf("cluster raft nodes=3 preVote=false\nrun 1ms\n"));
+    Reader reader(runOf("cluster raft nodes=3 preVote=false electionTimeoutLow=5s "
+                        "electionTimeoutHigh=6s\nrun 1ms\n"));
     for (const auto* input : {"manual", "act fire n1 election"}) {
         reader.send(input);
     }

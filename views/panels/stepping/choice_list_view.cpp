@@ -3,7 +3,7 @@
 #include "views/common/theme/text.h"
 #include "views/panels/stepping/choice_button.h"
 #include "views/panels/stepping/choice_row.h"
-#include "views/panels/stepping/choice_sheet.h"
+#include "views/panels/stepping/list_content.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -81,13 +81,13 @@ ChoiceListView::ChoiceListView(const common::theme::Theme& theme, common::run::R
     , m_theme(theme)
     , m_stepper(run.stepper())
     , m_commands(run, *this)
-    , m_sheet(new ChoiceSheet(theme, this))
-    , m_lines(new QVBoxLayout(m_sheet))
+    , m_content(new ListContent(theme, this))
+    , m_lines(new QVBoxLayout(m_content))
     , m_maxRowsOfGroup(rowsAtOnce)
 {
     m_lines->setContentsMargins(0, 0, 0, 0);
     m_lines->setSpacing(0);
-    setWidget(m_sheet);
+    setWidget(m_content);
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
@@ -154,7 +154,7 @@ void ChoiceListView::refresh()
 void ChoiceListView::showSelection()
 {
     const auto& state = m_stepper.state();
-    ChoiceSheet::Highlight highlight{.gap = m_previewGap, .indent = ChoiceRow::textIndent()};
+    ListContent::Highlight highlight{.gap = m_previewGap, .indent = ChoiceRow::textIndent()};
     for (const auto& [row, line] : m_shown) {
         const auto* preview = state.previewOf(row->index());
         const bool isHighlighted = row->index() == state.highlighted();
@@ -177,7 +177,7 @@ void ChoiceListView::showSelection()
         highlight.preview = q(violates ? preview->violations.front() : preview->outcome);
         highlight.color = violates ? render::ColorRole::Bad : render::ColorRole::Muted;
     }
-    m_sheet->setHighlight(std::move(highlight));
+    m_content->setHighlight(std::move(highlight));
 }
 
 /// Scrolls to the selected row. After a click, previews the row that is now under the mouse, since
@@ -190,7 +190,7 @@ void ChoiceListView::revealSelection()
             ensureWidgetVisible(line, 0, Space::section);
         }
     }
-    const auto* pointed = m_sheet->childAt(m_sheet->mapFromGlobal(QCursor::pos()));
+    const auto* pointed = m_content->childAt(m_content->mapFromGlobal(QCursor::pos()));
     if (const auto* row = qobject_cast<const ChoiceRow*>(pointed); row != nullptr && followsMouse) {
         m_stepper.hover(row->index());
     }
@@ -251,8 +251,8 @@ void ChoiceListView::rebuild()
     }
     const auto rows =
         std::ranges::count(m_shown, false, [](const auto& each) { return each.row->isChip(); });
-    const bool hasRoom = height + rows * m_sheet->previewHeight() <= contentsRect().height();
-    m_previewGap = m_isPresented && hasRoom ? m_sheet->previewHeight() : 0;
+    const bool hasRoom = height + rows * m_content->previewHeight() <= contentsRect().height();
+    m_previewGap = m_isPresented && hasRoom ? m_content->previewHeight() : 0;
     for (const auto& [row, line] : m_shown) {
         if (m_previewGap > 0 && !row->isChip()) {
             m_lines->insertSpacing(m_lines->indexOf(line) + 1, m_previewGap);
@@ -275,7 +275,7 @@ void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> en
             addHeading(shown, makeLinks(group, entries.size()));
         }
         for (const auto index : entries) {
-            auto* row = makeRow(index, false, m_sheet);
+            auto* row = makeRow(index, false, m_content);
             m_lines->addWidget(row);
             m_shown.push_back({row, row});
         }
@@ -286,7 +286,7 @@ void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> en
     if (const auto rest = listed - std::ssize(entries);
         rest > 0 && entries.size() >= m_maxRowsOfGroup) {
         auto* more =
-            makeChoiceLink(tr("Show %n more", nullptr, static_cast<int>(rest)), {}, m_sheet);
+            makeChoiceLink(tr("Show %n more", nullptr, static_cast<int>(rest)), {}, m_content);
         connect(more, &QToolButton::clicked, this, [this] {
             m_maxRowsOfGroup += rowsAtOnce;
             refresh();
@@ -301,7 +301,7 @@ std::vector<QToolButton*> ChoiceListView::makeLinks(std::size_t group, std::size
     const auto& shown = state.list().groups[group];
     std::vector<QToolButton*> links;
     const auto add = [&](const QString& text, const QString& hint, auto command) {
-        connect(links.emplace_back(makeChoiceLink(text, hint, m_sheet)), &QToolButton::clicked,
+        connect(links.emplace_back(makeChoiceLink(text, hint, m_content)), &QToolButton::clicked,
                 this, command);
     };
     if (const auto unfolds = session::SteppingOptions::unfolding(shown.kind)) {
@@ -339,7 +339,7 @@ int ChoiceListView::usableWidth() const
 void ChoiceListView::addHeading(const session::ChoiceGroup& group,
                                 const std::vector<QToolButton*>& links)
 {
-    auto* heading = new QWidget(m_sheet);
+    auto* heading = new QWidget(m_content);
     auto* row = new QHBoxLayout(heading);
     const int top = m_lines->count() > 0 ? Space::small : 0;
     row->setContentsMargins(Space::small, top, Space::tight, 2);
@@ -396,7 +396,7 @@ void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widg
 
 void ChoiceListView::addChips(std::size_t group, std::span<const std::size_t> entries)
 {
-    auto* line = new QWidget(m_sheet);
+    auto* line = new QWidget(m_content);
     std::vector<QWidget*> widgets{
         new GroupTitle(m_theme, m_stepper.state().list().groups[group], m_isPresented)};
     for (const auto index : entries) {
@@ -424,7 +424,7 @@ void ChoiceListView::addFoldedGroups()
         }
     }
     if (!links.empty()) {
-        addWrapped(*new QWidget(m_sheet), links);
+        addWrapped(*new QWidget(m_content), links);
     }
 }
 

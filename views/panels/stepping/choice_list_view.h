@@ -13,7 +13,7 @@ class QVBoxLayout;
 namespace lightcone::panels::stepping {
 
 class ChoiceRow;
-class ChoiceSheet;
+class ListContent;
 
 /// The groups of choices. Hovering previews a choice, and a click takes it. Only a new list or a
 /// click on a link changes the layout, so that no row moves under the mouse.
@@ -67,7 +67,7 @@ private:
     const common::theme::Theme& m_theme;
     common::run::ManualStepper& m_stepper;
     ChoiceCommands m_commands;
-    ChoiceSheet* m_sheet;
+    ListContent* m_content;
     QVBoxLayout* m_lines;
     std::vector<ShownEntry> m_shown;
     /// What the widgets were built for.

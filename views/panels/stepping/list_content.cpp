@@ -1,4 +1,4 @@
-#include "views/panels/stepping/choice_sheet.h"
+#include "views/panels/stepping/list_content.h"
 
 #include <QPainter>
 
@@ -8,31 +8,31 @@ namespace lightcone::panels::stepping {
 
 using common::theme::Space;
 
-ChoiceSheet::ChoiceSheet(const common::theme::Theme& theme, QWidget* parent)
+ListContent::ListContent(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
     setMinimumWidth(1);
 }
 
-QFont ChoiceSheet::previewFont() const
+QFont ListContent::previewFont() const
 {
     return m_theme.font(render::Typeface::Ui, common::theme::FontSize::body);
 }
 
-int ChoiceSheet::previewHeight() const
+int ListContent::previewHeight() const
 {
     return QFontMetrics(previewFont()).height() + Space::tight;
 }
 
-void ChoiceSheet::setHighlight(Highlight highlight)
+void ListContent::setHighlight(Highlight highlight)
 {
     m_highlight = std::move(highlight);
     setAccessibleDescription(m_highlight.preview);
     update();
 }
 
-void ChoiceSheet::paintEvent(QPaintEvent* /*event*/)
+void ListContent::paintEvent(QPaintEvent* /*event*/)
 {
     constexpr double radius = 6;
     const auto& [line, gap, indent, preview, color] = m_highlight;

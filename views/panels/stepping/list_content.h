@@ -9,7 +9,7 @@ namespace lightcone::panels::stepping {
 
 /// The scrolled content of the list of choices. It paints the background of the selected line, and
 /// in a presentation, the preview in the gap below that line.
-class ChoiceSheet final : public QWidget
+class ListContent final : public QWidget
 {
 public:
     struct Highlight
@@ -21,7 +21,7 @@ public:
         render::ColorRole color = render::ColorRole::Muted;
     };
 
-    ChoiceSheet(const common::theme::Theme& theme, QWidget* parent);
+    ListContent(const common::theme::Theme& theme, QWidget* parent);
 
     [[nodiscard]] int previewHeight() const;
     void setHighlight(Highlight highlight);

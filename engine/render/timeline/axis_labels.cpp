@@ -41,6 +41,11 @@ bool tryLabelLane(TimelineFrame& frame, TextItem text, double right, const HitTa
     return false;
 }
 
+bool isAlarmingInitialRole(const trace::Trace& trace, const trace::LaneChange& state)
+{
+    return state.tone == describe::Tone::Bad && trace[state.event].kind == Kind::Start;
+}
+
 void drawTimesOfSteps(TimelineFrame& frame, double top)
 {
     const auto& scale = frame.scale;

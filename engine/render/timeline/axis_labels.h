@@ -14,6 +14,10 @@ void reserveItems(TimelineFrame&, std::size_t first);
 /// no arrow. Returns false if there is no such position.
 bool tryLabelLane(TimelineFrame&, TextItem text, double right, const HitTarget&);
 
+/// Returns true for an alarming role with which a node starts. Such a role is normal until the node
+/// has heard from its peers, so it gets no label.
+bool isAlarmingInitialRole(const trace::Trace&, const trace::LaneChange&);
+
 /// Draws the times of timers, requests, faults and steps after idle time, where the top row has
 /// space. That row begins at `top`.
 void drawTimesOfSteps(TimelineFrame&, double top);

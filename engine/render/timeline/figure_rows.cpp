@@ -278,7 +278,8 @@ private:
     [[nodiscard]] std::string stateOfLane(NodeId lane, std::size_t number) const
     {
         const auto changes = changesFrom(lane, eventOfStep(m_layout.rows[number].firstStep));
-        if (changes.empty() || isClient(lane)) {
+        if (changes.empty() || isClient(lane)
+            || isAlarmingInitialRole(m_index.trace(), changes.front())) {
             return {};
         }
         const auto& state = changes.front();
@@ -358,7 +359,9 @@ private:
             const bool isNamed = isNamedByBox(*state);
             const bool leads = state->tone == Tone::Strong
                 && (isNamed || (state->event < eventOfStep(0) && endsInFigure));
-            if (left < right && (state->life != Life::Up || state->tone == Tone::Bad || leads)) {
+            const bool isAlarming =
+                state->tone == Tone::Bad && !isAlarmingInitialRole(frame.trace, *state);
+            if (left < right && (state->life != Life::Up || isAlarming || leads)) {
                 paintState(frame, *state, {left, frame.laneY.at(lane), right - left, 0},
                            beginsInRow && !isNamed);
             }

@@ -220,6 +220,7 @@ void labelRoles(TimelineFrame& frame)
             // A role that begins within the picture is already named by its step's box.
             const bool labelled = frame.scale.steps
                 ? frame.xOf(interval.laneState.event) >= frame.scale.gutter
+                    || isAlarmingInitialRole(frame.trace, interval.laneState)
                 : frame.namedEvents.contains(interval.laneState.event);
             const double minimum = intervals.size() > maximum || frame.scale.steps ? 24 : 0;
             if (isNotableRole(interval.laneState) && !labelled

@@ -342,11 +342,16 @@ TEST_P(FrameOfEachProtocol, TheToolsBreakItAndTheCardTheBarAndTheChartsAgree)
     const auto repairedAt = times.back();
     times.pop_back();
 
-    std::vector<Instant> inBar;
-    for (const auto& bar : strip().runStrip()->bars) {
+    std::set<Instant> inBar;
+    const auto& bars = strip().runStrip()->bars;
+    for (const auto& bar : bars) {
+        // A wall renews an earlier cut, which then has two bars.
+        const bool isRenewed = std::ranges::any_of(bars, [&](const render::StripBar& next) {
+            return next.label == bar.label && next.from == bar.to;
+        });
         if (bar.isInjected) {
-            inBar.push_back(bar.from);
-            EXPECT_EQ(bar.to, repairedAt) << bar.label;
+            inBar.insert(bar.from);
+            EXPECT_TRUE(bar.to == repairedAt || isRenewed) << bar.label;
         }
     }
     EXPECT_THAT(inBar, testing::ElementsAreArray(times));

@@ -368,7 +368,7 @@ pages::compare::ComparePage* CompareCommands::open(pages::compare::ComparedRuns 
     auto* page = new pages::compare::ComparePage(m_shared.theme, std::move(compared), &m_window);
     connect(page, &pages::compare::ComparePage::keepBranchRequested, this,
             [this, page, whatIf = page->compared().whatIf,
-             parent = page->compared().run(0).recording.trace] {
+             parent = page->compared().whatIf ? m_shared.run.snapshot().branch().trace : nullptr] {
                 const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
                 if (!session::addWhatIfAsBranch(m_shared.run.session(), parent, *whatIf,
                                                 name.toStdString())) {

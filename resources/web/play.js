@@ -373,7 +373,9 @@ function listenToPointer() {
     };
     const hovers = (/** @type {PointerEvent} */ {pointerType}) =>
         pointerType !== "touch" && document.body.dataset.mode === "stepping";
-    addEventListener("pointerdown", ({pointerType}) => ([isTouched, usesKeys] = [pointerType === "touch", false]));
+    addEventListener("pointerdown", ({pointerType}) => {
+        [isTouched, usesKeys] = [pointerType === "touch", false];
+    });
     addEventListener("pointermove", () => (usesKeys = false));
     stage.addEventListener("wheel", (event) => {
         if (event.target instanceof HTMLCanvasElement) {

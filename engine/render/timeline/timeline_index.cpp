@@ -84,8 +84,8 @@ bool TimelineIndex::isSentByUser(const trace::Event& request)
         return false;
     }
     const auto line = trace::textOf(events[act]);
-    m_loadAct =
-        faults::actions::splitVerb(line).verb == faults::actions::Verb::Load ? act : m_loadAct;
+    const auto* card = faults::actions::findVerb(faults::actions::splitVerb(line).word);
+    m_loadAct = card != nullptr && card->verb == faults::actions::Verb::Load ? act : m_loadAct;
     return act != m_loadAct;
 }
 

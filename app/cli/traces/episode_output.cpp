@@ -49,10 +49,11 @@ boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
 
 } // namespace
 
-std::string episodeText(const explain::episodes::Episode& episode, const trace::RunInfo& about)
+std::string episodeText(const explain::episodes::Episode& episode, const trace::RunInfo& about,
+                        explain::incidents::ListedTimes times)
 {
     const auto description = explain::episodes::formatEpisode(episode, about, {});
-    auto when = explain::episodes::instantText(episode.listedAt(), about);
+    auto when = listedTimeText(episode.listedAt(), about, times);
     when = when.empty() ? fmt::format("#{}", episode.event.value) : when;
     auto text = fmt::format("{:>9}  {}\n", when, describe::printableLine(description.title));
     for (const auto& line : description.lines) {
@@ -62,9 +63,9 @@ std::string episodeText(const explain::episodes::Episode& episode, const trace::
 }
 
 std::string decisiveStepText(const explain::episodes::DecisiveStep& step,
-                             const trace::RunInfo& about)
+                             const trace::RunInfo& about, explain::incidents::ListedTimes times)
 {
-    const auto when = explain::episodes::instantText(step.at, about);
+    const auto when = listedTimeText(step.at, about, times);
     return fmt::format("{:>9}  {}\n", when.empty() ? fmt::format("#{}", step.event.value) : when,
                        describe::printableLine(explain::episodes::textOf(step, about, {})));
 }

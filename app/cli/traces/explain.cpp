@@ -35,6 +35,7 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog,
 {
     const auto steps =
         explain::incidents::stepsAroundEntries(outline.entries, episodeLog.decisions);
+    const auto times = explain::incidents::listedTimesOf(outline.entries, episodeLog.decisions);
     bool isFirst = true;
     bool followsIncident = false;
     const auto print = [&](const std::string& text, bool isIncident) {
@@ -43,15 +44,16 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog,
     };
     for (std::size_t i = 0; i < steps.size(); ++i) {
         for (const auto* step : steps[i]) {
-            print(decisiveStepText(*step, about), false);
+            print(decisiveStepText(*step, about, times), false);
         }
         if (i == outline.entries.size()) {
             break;
         }
         const auto* incident = std::get_if<explain::incidents::Incident>(&outline.entries[i]);
         print(incident != nullptr
-                  ? incidentText(*incident, tableOf(*incident), about, isUnfolded)
-                  : episodeText(std::get<explain::episodes::Episode>(outline.entries[i]), about),
+                  ? incidentText(*incident, tableOf(*incident), about, isUnfolded, times)
+                  : episodeText(std::get<explain::episodes::Episode>(outline.entries[i]), about,
+                                times),
               incident != nullptr);
     }
     if (episodeLog.decisions.omitted > 0) {

@@ -118,12 +118,13 @@ boost::json::object stallJson(const analysis::stalls::Stall& stall, const trace:
 
 std::string incidentText(const explain::incidents::Incident& incident,
                          const std::optional<explain::incidents::CostTable>& table,
-                         const trace::RunInfo& about, bool isUnfolded)
+                         const trace::RunInfo& about, bool isUnfolded,
+                         explain::incidents::ListedTimes times)
 {
     const auto words = textOf(incident, about, {});
     const auto tableWords =
         table ? textOf(incident, *table, about, {}) : explain::incidents::CostTableText{};
-    auto text = fmt::format("{:>9}  {}\n", explain::episodes::instantText(incident.begins, about),
+    auto text = fmt::format("{:>9}  {}\n", listedTimeText(incident.begins, about, times),
                             describe::printableLine(titleOf(words)));
     for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, isUnfolded)) {
         text += line.empty() ? "\n" : fmt::format("{:11}{}\n", "", describe::printableLine(line));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/explain/incidents/cost_table.h"
+#include "engine/explain/incidents/outline_steps.h"
 
 #include <boost/json.hpp>
 
@@ -11,7 +12,7 @@ namespace lightcone::cli {
 /// newline.
 std::string incidentText(const explain::incidents::Incident&,
                          const std::optional<explain::incidents::CostTable>&, const trace::RunInfo&,
-                         bool isUnfolded);
+                         bool isUnfolded, explain::incidents::ListedTimes = {});
 
 boost::json::object incidentJson(const explain::incidents::Incident&,
                                  const std::optional<explain::incidents::CostTable>&,

@@ -1,5 +1,8 @@
 #include "engine/explain/incidents/outline_steps.h"
 
+#include "engine/explain/episodes/episode_text.h"
+#include "engine/trace/duration_text.h"
+
 #include <algorithm>
 
 namespace lightcone::explain::incidents {
@@ -66,6 +69,29 @@ stepsAroundEntries(std::span<const RunOutline::Entry> entries, const episodes::D
         }
     }
     return gaps;
+}
+
+ListedTimes listedTimesOf(std::span<const RunOutline::Entry> entries,
+                          const episodes::DecisiveSteps& steps)
+{
+    constexpr Instant end{std::chrono::seconds(1)};
+    const auto isEarly = [&](const RunOutline::Entry& entry) {
+        const auto* episode = std::get_if<episodes::Episode>(&entry);
+        return (episode != nullptr ? episode->listedAt() : std::get<Incident>(entry).begins) < end;
+    };
+    const bool isShort = !steps.listed.empty() && steps.listed.back().at < end
+        && std::ranges::all_of(entries, isEarly)
+        && !std::ranges::all_of(
+            stepsAroundEntries(entries, steps), [](const auto& gap) { return gap.empty(); });
+    return isShort ? ListedTimes::Milliseconds : ListedTimes::Tenths;
+}
+
+std::string listedTimeText(Instant at, const trace::RunInfo& about, ListedTimes times)
+{
+    const auto text = episodes::instantText(at, about);
+    return times == ListedTimes::Milliseconds && !text.empty()
+        ? trace::secondsText(at.time_since_epoch(), 3)
+        : text;
 }
 
 } // namespace lightcone::explain::incidents

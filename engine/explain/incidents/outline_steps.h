@@ -12,4 +12,12 @@ namespace lightcone::explain::incidents {
 std::vector<std::vector<const episodes::DecisiveStep*>>
 stepsAroundEntries(std::span<const RunOutline::Entry>, const episodes::DecisiveSteps& steps);
 
+/// Tenths of a second cannot tell apart the decisive steps of a list that ends within the run's
+/// first second, so such a list has milliseconds.
+enum class ListedTimes : std::uint8_t { Tenths, Milliseconds };
+ListedTimes listedTimesOf(std::span<const RunOutline::Entry>, const episodes::DecisiveSteps&);
+
+/// Formats the time of a line of that list. Returns an empty string if the run has no timestamps.
+std::string listedTimeText(Instant, const trace::RunInfo&, ListedTimes);
+
 } // namespace lightcone::explain::incidents

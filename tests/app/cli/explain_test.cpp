@@ -40,7 +40,7 @@ TEST_F(ExplainTest, TellsTheDecisiveStepsOfARunWithoutALoad)
     EXPECT_EQ(step.at("decision"), "unusual");
     EXPECT_EQ(step.at("node"), "n3");
     const std::string text(step.at("text").as_string());
-    EXPECT_THAT(cli("explain --no-reruns " + file).out, testing::HasSubstr("0.5 s  " + text));
+    EXPECT_THAT(cli("explain --no-reruns " + file).out, testing::HasSubstr("0.538 s  " + text));
     EXPECT_THAT(cli("explain --no-reruns --to 400ms " + file).out,
                 testing::Not(testing::HasSubstr(text)));
     EXPECT_THAT(cli("check " + file).out, testing::StartsWith("not linearizable"));

@@ -1,7 +1,6 @@
 #include "views/panels/episodes/episode_list.h"
 
 #include "engine/explain/episodes/focus.h"
-#include "engine/explain/incidents/outline_steps.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
@@ -32,10 +31,10 @@ namespace {
 
 /// Returns the time to show in a row. A live run shows the time of day, which users can look up in
 /// their own logs.
-QString timeOfRow(const trace::Trace& trace, Instant at)
+QString timeOfRow(const trace::Trace& trace, Instant at, explain::incidents::ListedTimes times = {})
 {
     const auto local = common::run::localTime(trace, at);
-    return local.isEmpty() ? q(explain::episodes::instantText(at, trace.about()))
+    return local.isEmpty() ? q(listedTimeText(at, trace.about(), times))
                            : local.section(u'.', 0, 0);
 }
 
@@ -82,13 +81,14 @@ void removeFuture(std::vector<explain::incidents::RunOutline::Entry>& entries, E
 }
 
 void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& entry,
-                  const trace::Trace& trace, const render::Vocabulary& vocabulary)
+                  const trace::Trace& trace, const render::Vocabulary& vocabulary,
+                  explain::incidents::ListedTimes times)
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
         auto [title, lines, tone] =
             explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
         return row.setContent({std::move(title), tone, std::move(lines)},
-                              timeOfRow(trace, episode->listedAt()));
+                              timeOfRow(trace, episode->listedAt(), times));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
     const auto text =
@@ -274,7 +274,7 @@ void EpisodeList::showDecisions(const render::Vocabulary& vocabulary, EventId la
             }
             if (step->event <= last) {
                 const auto& trace = *m_run.trace();
-                lines.push_back({timeOfRow(trace, step->at),
+                lines.push_back({timeOfRow(trace, step->at, m_shown->times),
                                  withNonBreakingDurations(q(
                                      explain::episodes::textOf(*step, trace.about(), vocabulary))),
                                  step->event});
@@ -431,6 +431,9 @@ void EpisodeList::refresh()
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::RunOutline::Entry>());
+    const auto times = story ? listedTimesOf(m_shown->entries, story->decisions)
+                             : explain::incidents::ListedTimes();
+    const bool hasNewTimes = std::exchange(m_shown->times, times) != times;
     const bool hidesFuture = m_run.stepper().hidesFuture() && !m_run.cursor().followsEnd()
         && m_run.cursor().event().value < m_run.eventCount();
     const auto last = hidesFuture ? m_run.cursor().event() : trace::newestEvent;
@@ -451,8 +454,8 @@ void EpisodeList::refresh()
         if (i == m_rows.size()) {
             addRow();
         }
-        if (i >= before.size() || before[i] != all[i]) {
-            presentEntry(*m_rows[i], all[i], *trace, vocabulary);
+        if (hasNewTimes || i >= before.size() || before[i] != all[i]) {
+            presentEntry(*m_rows[i], all[i], *trace, vocabulary, times);
         }
     }
     showDecisions(vocabulary, last);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/explain/incidents/incident_text.h"
+#include "engine/explain/incidents/outline_steps.h"
 #include "engine/render/drawing/vocabulary.h"
 #include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
@@ -61,6 +62,7 @@ private:
     {
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         std::vector<explain::incidents::RunOutline::Entry> entries{};
+        explain::incidents::ListedTimes times{};
     };
 
     [[nodiscard]] int endOfScroll() const;

@@ -61,9 +61,13 @@ void drawDecisionMarks(OverviewFrame& frame, const std::vector<NodeId>& nodes, d
                           target);
         for (const double baseline : {top - 3, top + 5}) {
             const Point at{x + size, baseline};
-            if (mark->label.empty()
-                || (!meetsOtherText(frame, at, mark->label)
-                    && frame.tryDrawLabel(at, mark->label, color, target))) {
+            if (!mark->label.empty() && !meetsOtherText(frame, at, mark->label)
+                && frame.tryDrawLabel(at, mark->label, color, target)) {
+                // The plate keeps a partition's wall from striking the label through.
+                auto& items = frame.drawing.items;
+                const auto box = textBounds(frame.measure, std::get<TextItem>(items.back().shape));
+                items.insert(std::prev(items.end()),
+                             DrawingItem{RectItem{box, 3, {ColorRole::Panel}}, target});
                 break;
             }
         }

@@ -576,8 +576,9 @@ DiagramLayout layOutDiagram(const MessageDiagram& diagram, const DiagramGeometry
         return layout;
     }
     // A row also needs room for the arrows that enter and leave it.
-    const auto breaks = chooseRowBreaks(withCutCounts(oneRow.stepExtents(), diagram, spans),
-                                        geometry.rowWidth - 2.5 * cutArrowRun);
+    const double width = geometry.rowWidth - 2.5 * cutArrowRun;
+    const auto breaks = chooseRowBreaks(withCutCounts(oneRow.stepExtents(), diagram, spans), width,
+                                        width * geometry.overlongRowFactor);
     auto rows = DiagramPlacer(diagram, geometry, spans, measure).place(breaks);
     rows.comparisons += layout.comparisons;
     return rows;

@@ -21,6 +21,7 @@ struct DiagramGeometry
     /// If positive, the diagram is a *figure*: it is complete, and wraps into rows of about this
     /// width at most.
     double rowWidth = 0;
+    double overlongRowFactor = 1; ///< how much wider a row may be if that keeps an arrow whole
     double choicesWidth = 0; ///< the room for MessageDiagram::choices
     double top = 0; ///< the y of the top row, in a row of a figure that needs fewer rows of rounds
 

@@ -11,6 +11,7 @@ namespace {
 struct DivisionCost
 {
     /// A row costs 3 and a cut arrow 2, so a figure takes a further row to keep two arrows whole.
+    /// An overlong row costs 1 more, because it shrinks the figure's texts.
     std::size_t rowsAndArrows = 0;
     std::size_t cutRounds = 0;
     double unevenness = 0; ///< the sum of the squares of the rows' unused widths
@@ -20,7 +21,8 @@ struct DivisionCost
 
 } // namespace
 
-std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate> steps, double maxWidth)
+std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate> steps, double maxWidth,
+                                         double overlongWidth)
 {
     // For each number of steps: the lowest cost of their division, and where its last row begins.
     std::vector<std::optional<std::pair<DivisionCost, std::size_t>>> best(steps.size() + 1);
@@ -32,10 +34,11 @@ std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate> steps, 
         double width = 0;
         for (auto end = begin + 1; end <= steps.size(); ++end) {
             width = std::max(width, steps[end - 1].right - steps[begin].left);
-            if (width > maxWidth && end > begin + 1) {
+            if (width > overlongWidth && end > begin + 1) {
                 break;
             }
             auto total = cost;
+            total.rowsAndArrows += width > maxWidth ? 1 : 0;
             total.unevenness += (maxWidth - width) * (maxWidth - width);
             if (!best[end] || total < best[end]->first) {
                 best[end] = {total, begin};

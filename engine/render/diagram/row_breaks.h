@@ -17,7 +17,9 @@ struct BreakCandidate
 };
 
 /// Returns the steps that begin the second and later rows. No other division into as many rows of
-/// at most `maxWidth` cuts fewer arrows. A step that is wider than that gets a row of its own.
-std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate>, double maxWidth);
+/// at most `maxWidth` cuts fewer arrows. A row is up to `overlongWidth` wide if that saves a row or
+/// keeps an arrow whole. A step that is wider still gets a row of its own.
+std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate>, double maxWidth,
+                                         double overlongWidth);
 
 } // namespace lightcone::render

@@ -110,6 +110,25 @@ void removeIrrelevantArrows(MessageDiagram& diagram)
     });
 }
 
+/// Marks as lost the messages to a crashed node that are dropped only after the figure's range.
+void markMessagesToCrashedNodes(MessageDiagram& diagram, const TimelineFrame& frame)
+{
+    for (auto& arrow : diagram.arrows) {
+        const auto lane = frame.index.lanes().find(arrow.hitTarget.peer);
+        const auto end = frame.index.index().endOf(arrow.hitTarget.event);
+        if (arrow.end != ArrowEnd::InFlight || !end || frame.trace[end].kind != Kind::Drop
+            || lane == frame.index.lanes().end()) {
+            continue;
+        }
+        const auto next =
+            std::ranges::upper_bound(lane->second, frame.lastKnown, {}, &trace::LaneChange::event);
+        if (next != lane->second.begin() && std::prev(next)->life == trace::Life::Crashed) {
+            arrow.end = ArrowEnd::LostAtReceiver;
+            arrow.hitTarget.last = frame.lastKnown;
+        }
+    }
+}
+
 /// Keeps the elements whose flag is set. Returns the new index of each element that is kept.
 template <class Element>
 std::vector<std::optional<std::size_t>> keepFlagged(std::vector<Element>& elements,
@@ -249,6 +268,7 @@ std::optional<FigureContent> contentOfFirstEvents(const TimelineIndex& index,
     const TimelineFrame frame(index, scale, content.options, measure, figure.last);
     content.diagram = diagramOfEvents(frame, chosen.events, rows.count > 0);
     removeIrrelevantArrows(content.diagram);
+    markMessagesToCrashedNodes(content.diagram, frame);
     const bool isManual = isSteppedManually(frame.trace, first, chosen.events.back());
     // A user who steps, a filter and a lesson may each be about just these messages.
     if (!isManual && !frame.isDimmingActive() && !frame.options.vocabulary.staging) {

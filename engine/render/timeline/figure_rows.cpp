@@ -31,7 +31,8 @@ DiagramGeometry geometryOfFigure(const TimelineOptions& options, double rowWidth
             .height = bottom + DiagramGeometry::footerHeight,
             .fontSize = figureFontSize,
             .maxTextWidth = std::min(340.0, 0.7 * rowWidth),
-            .rowWidth = rowWidth};
+            .rowWidth = rowWidth,
+            .overlongRowFactor = 1.1};
 }
 
 /// Returns the y of the highest text or icon.

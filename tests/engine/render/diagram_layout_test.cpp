@@ -47,7 +47,7 @@ TEST(RowBreaks, NoDivisionIntoAsFewRowsCutsFewerArrows)
                 {x, x + static_cast<double>(6 + dice.below(200)), dice.below(5), dice.below(2)});
         }
         unsigned chosen = 0;
-        for (const auto step : chooseRowBreaks(steps, maxWidth)) {
+        for (const auto step : chooseRowBreaks(steps, maxWidth, maxWidth)) {
             chosen |= 1U << step;
         }
         const auto cuts = cutsOf(steps, chosen, maxWidth);
@@ -61,6 +61,14 @@ TEST(RowBreaks, NoDivisionIntoAsFewRowsCutsFewerArrows)
             }
         }
     }
+}
+
+TEST(RowBreaks, ARowIsOverlongOnlyToKeepAnArrowWhole)
+{
+    std::vector<BreakCandidate> steps{{0, 200}, {200, 300, 2}, {300, 420, 1}, {420, 600, 0}};
+    EXPECT_THAT(chooseRowBreaks(steps, 400, 440), testing::ElementsAre(3));
+    steps[2].cutArrows = 0;
+    EXPECT_THAT(chooseRowBreaks(steps, 400, 440), testing::ElementsAre(2));
 }
 
 struct LaidOutFigure

@@ -3,6 +3,7 @@
 #include "engine/render/diagram/diagram_builder.h"
 #include "engine/render/diagram/diagram_painter.h"
 #include "engine/render/drawing/svg.h"
+#include "engine/render/timeline/steps.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "tests/engine/render/diagram_defects.h"
 #include "tests/engine/render/free_run.h"
@@ -210,7 +211,7 @@ TEST(DiagramOfARun, ALongFigureWrapsAndALongRunTakesTheTimeAxis)
     const FreeRun some(
         "cluster raft nodes=3 seed=1\nrun 500ms\nload rate=10/s mix=\"put:1\"\nrun 600ms\n");
     EXPECT_GT(rowsOf(figureOfRun(some)), 1);
-    EXPECT_LE(figureOfRun(some).width, 1200);
+    EXPECT_LE(figureOfRun(some).width, 1.15 * StepFigure().width);
     EXPECT_THAT(diagnosticsOf(figureOfRun(some), SvgMeasure()), testing::IsEmpty());
     EXPECT_EQ(rowsOf(figureOfRun(some, FigureAxis::Time)), 1);
     const FreeRun many(

@@ -146,6 +146,18 @@ TEST(Handout, ARangeOfRoundsHasOnlyTheseRoundsAndTheirClients)
     }
 }
 
+TEST(Handout, AMessageToACrashedNodeIsLostAlsoIfTheRangeEndsBeforeItsArrival)
+{
+    const auto run = adoptionRun();
+    const auto accept = roundsOfHandout(run.trace, {}).at(3);
+    const auto page = handoutOf(run, {{.first = accept.first, .last = accept.last}}).drawing;
+    EXPECT_TRUE(std::ranges::any_of(page.items, [](const render::DrawingItem& item) {
+        return std::holds_alternative<render::IconItem>(item.shape)
+            && item.hitTarget.kind == render::HitTarget::Kind::Message
+            && item.hitTarget.peer == NodeId(1);
+    }));
+}
+
 TEST(Handout, ItsChoicesAreThoseThatSteppingCounts)
 {
     const auto point = test::randomManualRun({"raft", "raft nodes=3"}, 1, 25).back();

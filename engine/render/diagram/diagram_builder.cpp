@@ -336,7 +336,9 @@ void DiagramBuilder::addLandmark(EventId id)
                    step.hitTarget}};
     if (event.kind == Kind::Restart && !m_vocabulary.staging && !m_capabilities.readsLines) {
         // A restart is also a step, in which the node may act on what its disk holds.
-        std::ranges::move(changeOf(id).texts, std::back_inserter(step.texts));
+        auto found = changeOf(id).texts;
+        step.texts.front().text += found.empty() ? "" : ":";
+        std::ranges::move(found, std::back_inserter(step.texts));
     }
     if (!isOnLane) {
         const auto from = laneOf(event.node);

@@ -30,6 +30,14 @@ struct ReplicaKey
     std::string key;
     std::vector<std::vector<ReplicaValue>> values{};
     std::size_t lines = 1;
+
+    /// Returns true if any value is not current. Only then does the table show the versions.
+    [[nodiscard]] bool differs() const
+    {
+        return std::ranges::any_of(values | std::views::join, [](const ReplicaValue& value) {
+            return value.state != ReplicaValue::State::Current;
+        });
+    }
 };
 
 class ReplicasBoard
@@ -128,10 +136,10 @@ private:
         };
         for (const auto& key : m_keys) {
             add(key.key);
+            const bool differs = key.differs();
             for (const auto& value : key.values | std::views::join) {
                 add(value.text);
-                // A column has remarks only if one of its values differs.
-                if (value.state != ReplicaValue::State::Current) {
+                if (differs) {
                     widest = std::max(
                         widest, m_context.measure.width(value.remark, Typeface::Ui, 9.5) - 10);
                 }
@@ -152,12 +160,10 @@ private:
 
     void drawKeyColumn(ReplicaKey key, double x)
     {
-        // Versions only matter where they explain a difference.
-        auto values = key.values | std::views::join;
-        if (std::ranges::all_of(values, [](const ReplicaValue& value) {
-                return value.state == ReplicaValue::State::Current;
-            })) {
-            std::ranges::for_each(values, [](ReplicaValue& value) { value.remark.clear(); });
+        if (!key.differs()) {
+            for (auto& value : key.values | std::views::join) {
+                value.remark.clear();
+            }
         }
         const double width = m_pitch * static_cast<double>(key.lines) - 5;
         m_context.drawText({{x + width / 2, m_rows.top - 7},

@@ -28,16 +28,18 @@ constexpr node::RuleRow sagaRules[] = {
              {"endsUndone", "Nothing is left to compensate: log the end, and respond.",
               "A saga ends with all of its steps in effect, or with none.",
               "Garcia-Molina and Salem 1987, §1",
-              "{node} ends saga {1} as compensated, because none of its steps is in effect. It "
-              "reports the failure to the client."}),
+              "{?write.reason}{node} ends saga {1} as compensated ({=write.reason}). None of its "
+              "steps is in effect, and the client is told of the failure. | {node} ends saga {1} "
+              "as compensated, because none of its steps is in effect. It reports the failure to "
+              "the client."}),
 };
 
 constexpr node::RuleRow orchestratorRules[] = {
     {"asksStep", "All earlier steps are done: request the next one.",
      "With one step at a time, it is clear what may need compensation.", "Richardson 2018, §4.2.2",
-     "In saga {1}, {message.step} is done, and {step[2]} is requested from {3}. | "
-     "{node} begins saga {1} for {from}, and requests {step[2]} from {3}. | "
-     "{node} requests {step[2]} from {3}, because that is the first unfinished step of saga {1}."},
+     "In saga {1}, {message.step} is done, and {step[2]} is requested from {3}. | {node} begins "
+     "saga {1} for {from}, and requests {step[2]} from {3}. | {node} requests {step[2]} from {3}, "
+     "because that is the first unfinished step of saga {1}."},
     routine({"logsStep", "A step is done: log it.",
              "After a crash, the log shows how far the saga got.",
              "Garcia-Molina and Salem 1987, §4",
@@ -66,8 +68,8 @@ constexpr node::RuleRow orchestratorRules[] = {
     {"asksUndo", "The saga has failed: compensate its steps in reverse order.",
      "A later step may rely on an earlier one.", "Garcia-Molina and Salem 1987, §1",
      "{?message.ran}In saga {1}, {message.step} is compensated, and {3} is asked to compensate "
-     "{step[2]}. | "
-     "{node} asks {3} to compensate {step[2]}, the latest step of saga {1} that may be in effect.",
+     "{step[2]}. | {node} asks {3} to compensate {step[2]}, the latest step of saga {1} that may "
+     "be in effect.",
      "", "forwardCompensation"},
 };
 
@@ -100,24 +102,23 @@ constexpr node::RuleRow eventRules[] = {
 };
 
 constexpr node::RuleRow serviceRules[] = {
-    decisive(Usual,
-             {"executes", "A new step: execute it, and persist it before reporting it.",
-              "Later steps build on this one, so it must survive a crash.",
-              "Garcia-Molina and Salem 1987, §1",
-              "{?3}{node} commits {step[2]} for saga {1}, and its event requests {step[3]}. It "
-              "commits locally, without waiting for the rest of the saga. | "
-              "{node} commits {step[2]} for saga {1}. It commits locally, without waiting for the "
-              "rest of the saga.",
-              "", "answersBeforeDurable"}),
+    decisive(
+        Usual,
+        {"executes", "A new step: execute it, and persist it before reporting it.",
+         "Later steps build on this one, so it must survive a crash.",
+         "Garcia-Molina and Salem 1987, §1",
+         "{?3}{node} commits {step[2]} for saga {1}, and its event requests {step[3]}. It commits "
+         "locally, without waiting for the rest of the saga. | {node} commits {step[2]} for saga "
+         "{1}. It commits locally, without waiting for the rest of the saga.",
+         "", "answersBeforeDurable"}),
     decisive(
         Usual,
         {"declines", "The step is not allowed: decline it, and remember that.",
          "A late duplicate must not succeed after compensation has started.",
          "Garcia-Molina and Salem 1987, §1",
          "{?3}{?write.entry.reason}{node} declines {step[2]} for saga {1}: {=write.entry.reason}. "
-         "It changes no data, and will not run this step later either. | "
-         "{node} declines {step[2]} for saga {1}. It changes no data, and will not run this step "
-         "later either."}),
+         "It changes no data, and will not run this step later either. | {node} declines {step[2]} "
+         "for saga {1}. It changes no data, and will not run this step later either."}),
     {"repeatsResult", "Duplicate request: return the recorded result.",
      "Retries are safe only if steps and compensations are idempotent.", "Richardson 2018, §3.3.6",
      "{node} changes nothing for saga {1}, because it has already handled this step. It only "
@@ -141,8 +142,8 @@ constexpr node::RuleRow serviceRules[] = {
          "Sagas are not isolated from each other, so only a countermeasure prevents this.",
          "Richardson 2018, §4.3.1",
          "{?write.changes.size=1}An update of {write.changes.0.key} is lost, because saga {1} "
-         "overwrites a value that it has not read. | "
-         "An update on {node} is lost, because saga {1} overwrites a value that it has not read."}),
+         "overwrites a value that it has not read. | An update on {node} is lost, because saga {1} "
+         "overwrites a value that it has not read."}),
 };
 
 constexpr node::RuleRow failureRules[] = {
@@ -197,8 +198,7 @@ constexpr node::RuleRow operatorRules[] = {
              {"cancels", "A saga is cancelled in time: abandon its current step.",
               "Until the pivot has run, every step can be compensated.", "Lightcone's addition",
               "{?2}{node} tries to withdraw the pivot of saga {1}, because {from} has cancelled "
-              "the saga. | "
-              "{node} starts compensating saga {1}, because {from} has cancelled it.",
+              "the saga. | {node} starts compensating saga {1}, because {from} has cancelled it.",
               "mode=orchestrated"}),
     decisive(Unusual,
              {"unparks", "An operator has handled a parked saga: continue compensating.",

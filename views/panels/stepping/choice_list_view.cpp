@@ -26,6 +26,8 @@ namespace {
 /// in flight.
 constexpr std::size_t rowsAtOnce = 40;
 
+constexpr int groupGap = Space::tight + 1;
+
 /// A label that ends with … where its text does not fit.
 class GroupTitle final : public QLabel
 {
@@ -341,7 +343,7 @@ void ChoiceListView::addHeading(const session::ChoiceGroup& group,
 {
     auto* heading = new QWidget(m_content);
     auto* row = new QHBoxLayout(heading);
-    const int top = m_lines->count() > 0 ? Space::small : 0;
+    const int top = m_lines->count() > 0 ? groupGap : 0;
     row->setContentsMargins(Space::small, top, Space::tight, 2);
     row->setSpacing(Space::small);
     auto* title = new GroupTitle(m_theme, group, m_isPresented);
@@ -366,7 +368,7 @@ void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widg
 {
     auto* rows = new QVBoxLayout(&line);
     const bool isSetOff = !m_isPresented && m_lines->count() > 0;
-    rows->setContentsMargins(Space::small, isSetOff ? Space::small : 2, Space::tight, 1);
+    rows->setContentsMargins(Space::small, isSetOff ? groupGap : 2, Space::tight, 1);
     rows->setSpacing(2);
     int widthOfOthers = -Space::tight;
     for (const auto* widget : std::span(widgets).subspan(1)) {

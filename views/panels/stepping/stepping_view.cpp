@@ -131,7 +131,7 @@ void SteppingView::fitTextsToHeight()
     const int line = m_preview->lineHeight(FontSize::body);
     m_titleLines = isTall ? 3 : 2;
     m_lastStep->setFixedHeight((m_titleLines + 1) * line + 2);
-    const int padding = m_isPresented ? 1 : Space::tight + 2;
+    const int padding = m_isPresented ? 1 : Space::tight;
     m_preview->setContentsMargins(Space::small, padding, Space::small, padding);
     m_preview->setFixedHeight((m_isPresented ? 1 : isTall ? 5 : 3) * line + 2 * padding);
     m_preview->setStyleSheet(

@@ -395,8 +395,11 @@ private:
                                       m_quorums.promises),
                  ColorRole::Cursor, ballot);
         } else if (isBound && (!m_learned || round.hasProposal())) {
-            tell(fmt::format("must propose {}", m_choices.front().value), ColorRole::Cursor,
-                 ballot);
+            const auto proposer = round.proposers.size() == 1 && !m_context.isInLesson()
+                ? m_context.about.nameOf(*round.proposers.begin()) + " "
+                : std::string();
+            tell(fmt::format("{}must propose {}", proposer, m_choices.front().value),
+                 ColorRole::Cursor, ballot);
         } else if (!round.hasProposal() && (!m_learned || !m_context.path("slots").empty())) {
             tell(isGrid ? "a whole row has promised"
                         : fmt::format("promised by {}: a quorum", promisers.size()),

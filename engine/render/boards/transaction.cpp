@@ -109,8 +109,9 @@ private:
             && ValueFormatter(m_context.about, &m_context.about.parameters).holds(third);
         const std::array titles{"vote", "pre-commit", "decision", "locks", "data"};
         // Beside the transactions' numbers, "in doubt" needs a larger share.
-        const double extra = m_mayHaveLanes ? 0.15 : 0;
-        const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0 + extra, 0.9 - extra, 1.3};
+        const double extra = m_mayHaveLanes ? 0.05 : 0;
+        const std::array shares{0.9 - extra, m_threePhases ? 0.9 : 0, 1.0 + 3 * extra, 0.9,
+                                1.3 - 2 * extra};
         // The columns stay in place while concurrent transactions come and go.
         double x = m_left + (m_shown.size() > 1 || m_mayHaveLanes ? labelWidth() + 5 : 0);
         const double room = m_context.body.x + m_context.body.width - x - arrowSpace

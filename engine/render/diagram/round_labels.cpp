@@ -101,7 +101,9 @@ public:
     {
         if (m_round.card == nullptr) {
             // The protocol has not declared this round, so it may expect no replies.
-            return m_counted.empty() ? std::string() : fill("{node} has {1} of {3} replies");
+            return m_counted.empty() ? fill("{node} sends to {peers}", m_round.voters)
+                : m_counted.size() == m_round.voters.size() ? fill("{peers} reply to {node}")
+                                                            : fill("{node} has {1} of {3} replies");
         }
         return withStandIns(fill(!lacksReplies() ? "{node} counts {1} of {3} nodes"
                                      : m_usesCard && !m_round.card->needs.empty()

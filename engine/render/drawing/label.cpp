@@ -172,7 +172,11 @@ MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload,
                 ColorRole::Bad, Voice::Refusal};
     }
     if (payload.name() == redirectName && channel == Channel::Reply) {
-        return {scope.fillTemplate(scope.holds("to") ? "ask {to}" : "ask another", vocabulary),
+        // In a client's box, "ask n2" would read like the client's own request. A staged lesson has
+        // not introduced redirects, and explains the words.
+        const auto* named = vocabulary.staging ? "ask {to}" : "redirected to {to}";
+        const auto* unnamed = vocabulary.staging ? "ask another" : "redirected";
+        return {scope.fillTemplate(scope.holds("to") ? named : unnamed, vocabulary),
                 ColorRole::Muted};
     }
     const auto* card = scope.firstMatching(about.card.pictures.messages, payload.name());

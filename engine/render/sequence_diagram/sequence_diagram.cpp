@@ -1,6 +1,7 @@
 #include "engine/render/sequence_diagram/sequence_diagram.h"
 
 #include "engine/analysis/requests/disruptions.h"
+#include "engine/render/algorithm/step_facts.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
@@ -408,7 +409,11 @@ std::string sequenceLabelOf(const trace::Trace& trace, EventId id)
         auto label = labelOf(trace, id, english).text;
         const bool lacksType = event.payload && !isClient(event.node) && !isClient(event.peer)
             && !boost::icontains(label, event.payload->name());
-        return lacksType ? std::string(event.payload->name()) + ": " + label : label;
+        if (!lacksType) {
+            return label;
+        }
+        const std::string type(event.payload->name());
+        return boost::icontains(type, label) ? type : type + ": " + label;
     }
     case Kind::Request:
         return "requests: " + labelOf(trace, id, english).text;
@@ -418,8 +423,13 @@ std::string sequenceLabelOf(const trace::Trace& trace, EventId id)
         return event.tag < about.card.timers.size()
             ? "the " + hyphenatedName(about.card.timers[event.tag]) + " timer fires"
             : "a timer fires";
+    case Kind::Rule: {
+        // Name the rule also when it ends, because the reader may have passed several.
+        auto added = event;
+        added.detail = 1;
+        return (event.detail == 0 ? "no longer: " : "") + landmarkLabel(about, added, 1, english);
+    }
     case Kind::Crash:
-    case Kind::Rule:
     case Kind::Link:
     case Kind::Clock:
     case Kind::Disk:
@@ -428,6 +438,16 @@ std::string sequenceLabelOf(const trace::Trace& trace, EventId id)
     default:
         return {};
     }
+}
+
+std::string sequenceTitleOf(const trace::Trace& trace, const trace::StateSource* states, EventId id)
+{
+    const Vocabulary english;
+    const auto facts = mainFactsBetween(trace, id, id, english);
+    const bool isRoutine = std::ranges::all_of(facts, [](const StepFact& fact) {
+        return fact.rule.row != nullptr && fact.rule.rank == node::Rank::Routine;
+    });
+    return isRoutine ? std::string() : titleOfFacts(trace, states, facts, english);
 }
 
 std::string textOf(const SequenceDiagram::Row& row)

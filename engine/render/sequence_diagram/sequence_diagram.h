@@ -104,6 +104,10 @@ std::string textOf(const SequenceDiagram::Row&);
 /// the pictures. The label is empty if the event's own text serves, as for a note or a log's line.
 std::string sequenceLabelOf(const trace::Trace&, EventId);
 
+/// Returns the title of a step or a sync in English, unless the event is routine. `states` may be
+/// nullptr.
+std::string sequenceTitleOf(const trace::Trace&, const trace::StateSource* states, EventId);
+
 struct SequenceDrawOptions
 {
     /// The drawing fills this size, and grows if its labels or lanes need more space.

@@ -28,6 +28,9 @@ struct ExportRange
     /// Returns an event's label for a format that people read, or an empty text to get the
     /// format's own. May be empty.
     std::function<std::string(EventId)> labelOf{};
+    /// Returns what a step or a sync has achieved, or an empty text. Such a title replaces the
+    /// step's notes. May be empty.
+    std::function<std::string(EventId)> titleOf{};
 };
 
 /// An export format for another program. All formats stream: their memory does not grow with the

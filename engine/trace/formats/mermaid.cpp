@@ -74,8 +74,12 @@ public:
             declare(node, isClient(node) ? "actor" : "participant");
         }
         findLateMessages();
-        auto done = forEachExported(*m_excerpt, *m_out,
-                                    [this](EventId id, const Event& event) { line(id, event); });
+        auto done = forEachExported(*m_excerpt, *m_out, [this](EventId id, const Event& event) {
+            if (event.kind != Kind::Note || !event.cause || event.cause != m_titledStep) {
+                line(id, event);
+                noteTitle(id, event);
+            }
+        });
         if (done && m_characters > maxMermaidCharacters && m_excerpt->onTooLong) {
             m_excerpt->onTooLong(m_characters, maxMermaidCharacters);
         }
@@ -132,6 +136,19 @@ private:
         declare(to, "participant");
         put(fmt::format("    {}{}{}: {}\n", participant(from), how, participant(to),
                         mermaidText(text)));
+    }
+
+    /// Titles are costly, so they end where the diagram becomes too long for Mermaid to draw.
+    void noteTitle(EventId id, const Event& event)
+    {
+        if (!m_excerpt->titleOf || m_characters > maxMermaidCharacters
+            || (!isStep(event) && event.kind != Kind::Sync)) {
+            return;
+        }
+        if (const auto title = m_excerpt->titleOf(id); !title.empty()) {
+            note(event.node, title);
+            m_titledStep = id;
+        }
     }
 
     void findLateMessages()
@@ -233,6 +250,7 @@ private:
     EventIndex m_index;
     std::map<NodeId, bool> m_declared;
     std::set<EventId> m_late; ///< the Send or Duplicate of each late message
+    EventId m_titledStep; ///< the newest step that has a title
     std::size_t m_characters = 0;
 };
 

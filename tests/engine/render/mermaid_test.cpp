@@ -19,6 +19,7 @@ std::vector<std::string> mermaidLinesOf(const trace::Trace& trace,
 {
     range.trace = &trace;
     range.labelOf = [&](EventId id) { return sequenceLabelOf(trace, id); };
+    range.titleOf = [&](EventId id) { return sequenceTitleOf(trace, range.states, id); };
     std::stringstream text;
     EXPECT_TRUE(trace::formats::writeMermaid(range, text));
     std::vector<std::string> lines;
@@ -53,7 +54,7 @@ TEST(MermaidOfARun, ShowsWhenALateMessageLeft)
         return std::ranges::find_if(lines, testing::Matches(matcher)) - lines.begin();
     };
     const auto leaves =
-        firstLine(AllOf(HasSubstr("Note over n1:"), HasSubstr("Accept"), HasSubstr("plum")));
+        firstLine(AllOf(HasSubstr("Note over n1:"), HasSubstr("late"), HasSubstr("plum")));
     const auto rivalBegins = firstLine(HasSubstr("Prepare 3"));
     const auto arrives =
         firstLine(AllOf(HasSubstr("n1->>n2"), HasSubstr("plum"), HasSubstr("late")));
@@ -76,6 +77,20 @@ TEST(MermaidOfARun, MarksAMessageThatLeftBeforeItsReceiverRestarted)
     EXPECT_THAT(lines, testing::Contains(AllOf(HasSubstr("n1->>n2"), HasSubstr("late"))));
     EXPECT_THAT(lines,
                 testing::Contains(AllOf(HasSubstr("n1->>n3"), testing::Not(HasSubstr("late")))));
+}
+
+TEST(MermaidOfARun, HasTheTitlesOfTheStepsInsteadOfTheirNotes)
+{
+    const auto run = test::recordText(
+        "cluster paxos mode=single nodes=3 clients=2 clientTimeout=10s\nrun 1ms\ncut n1 n3\n"
+        "rule drop Accepted to n1\nrequest propose red from c1 to n1\n"
+        "until n2.log.0.ballot == 1\nrun 1ms\ncrash n1\nrequest propose tea from c2 to n3\n"
+        "until n3.chosenIndex == 1\n");
+    const auto lines = mermaidLinesOf(*run.trace, {.states = run.states.get()});
+    EXPECT_THAT(lines,
+                testing::Contains(AllOf(HasSubstr("Note over n2"), HasSubstr("red is chosen"))));
+    EXPECT_THAT(lines, testing::Contains(HasSubstr("must propose")).Times(1));
+    EXPECT_THAT(lines, testing::Contains(AllOf(HasSubstr("propose red"), HasSubstr("not tea"))));
 }
 
 TEST(MermaidOfARun, HasAnArrowForACopyInFlight)

@@ -399,6 +399,9 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
         return {};
     }
     excerpt.labelOf = [&](EventId id) { return render::sequenceLabelOf(*recording.trace, id); };
+    excerpt.titleOf = [&](EventId id) {
+        return render::sequenceTitleOf(*recording.trace, recording.states.get(), id);
+    };
     excerpt.onTooLong = [&name](std::size_t written, std::size_t maximum) {
         std::cerr << fmt::format(
             "lightcone-cli export: the result has {} characters, and {} draws at most {} by "

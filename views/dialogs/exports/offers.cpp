@@ -89,6 +89,7 @@ Result<ExportOutput> exportEvents(const trace::TracePtr& trace, const trace::Sta
     trace::formats::ExportRange excerpt{trace.get(), states, choice.first,
                                         choice.last, *where, progress};
     excerpt.labelOf = [&](EventId id) { return render::sequenceLabelOf(*trace, id); };
+    excerpt.titleOf = [&](EventId id) { return render::sequenceTitleOf(*trace, states, id); };
     if (choice.path.empty()) {
         return beginningOf(format, excerpt);
     }

@@ -82,17 +82,22 @@ void keepActiveClients(std::vector<NodeId>& lanes, const trace::Trace& trace,
 /// nothing, and those of messages that are only waiting to be delivered next.
 void removeIrrelevantArrows(MessageDiagram& diagram)
 {
-    const auto& steps = diagram.steps;
+    auto& steps = diagram.steps;
     std::set<std::size_t> senders;
     for (auto& arrow : diagram.arrows) {
         senders.insert(arrow.source.value_or(steps.size()));
         // A round that was decided before the range gets no bracket for its stragglers.
         std::erase_if(arrow.rounds, [&](std::size_t index) {
             const auto& round = diagram.rounds[index];
-            return round.isMarked && round.end && !steps.empty() && round.end < steps.front().event;
+            return round.isMarked && round.end && !steps.empty()
+                && round.begin < steps.front().event && round.end <= steps.front().event;
         });
         if (!arrow.target && arrow.end == ArrowEnd::Arrives) {
             arrow.end = ArrowEnd::InFlight;
+        }
+        // A response that was sent before the range belongs to an earlier request.
+        if (!arrow.source && arrow.target && isClient(arrow.hitTarget.peer)) {
+            steps[*arrow.target].texts.clear();
         }
     }
     std::erase_if(diagram.arrows, [&](const DiagramArrow& arrow) {
@@ -106,7 +111,8 @@ void removeIrrelevantArrows(MessageDiagram& diagram)
                                   [](const StepText& text) { return text.hitTarget.kind; });
         return arrow.end == ArrowEnd::InFlight
             && (arrow.stroke.color == ColorRole::Faint
-                || (*arrow.source + 1 == steps.size() && !isNamed));
+                || (*arrow.source + 1 == steps.size() && !isNamed
+                    && !isClient(arrow.hitTarget.peer)));
     });
 }
 
@@ -183,6 +189,33 @@ bool removeIdleExchanges(MessageDiagram& diagram, const TimelineFrame& frame)
     }
     keepFlagged(diagram.arrows, keepsArrow);
     return true;
+}
+
+/// Names the timers that send messages without a label. In a run with requests, takes the labels
+/// off the starts that send nothing, because the lanes name the initial roles.
+void relabelOwnSteps(MessageDiagram& diagram, const TimelineFrame& frame)
+{
+    std::vector<bool> sends(diagram.steps.size());
+    for (const auto& arrow : diagram.arrows) {
+        if (arrow.source) {
+            sends[*arrow.source] = true;
+        }
+    }
+    const auto& timers = frame.trace.about().card.timers;
+    const auto start = frame.trace[EventId(1)].at;
+    for (std::size_t i = 0; i < sends.size(); ++i) {
+        auto& step = diagram.steps[i];
+        const auto& event = frame.trace[step.event];
+        if (event.kind == Kind::Start && event.at == start && !sends[i]
+            && !frame.index.requests().empty()) {
+            step.texts.clear();
+        } else if (step.isTimer && step.texts.empty() && sends[i]
+                   && step.density == StepDensity::Full && event.tag < timers.size()
+                   && !frame.options.vocabulary.staging) {
+            step.texts.push_back(
+                {frame.options.vocabulary.displayName(timers[event.tag]), step.hitTarget});
+        }
+    }
 }
 
 /// Removes the rounds without arrows, and the steps that have neither a label nor an arrow.
@@ -275,7 +308,9 @@ std::optional<FigureContent> contentOfFirstEvents(const TimelineIndex& index,
         content.omitsRoutineMessages = removeIdleExchanges(content.diagram, frame);
     }
     summarizeNetworkFaults(content.diagram, frame);
+    relabelOwnSteps(content.diagram, frame);
     removeEmptyParts(content.diagram, frame);
+    addEarlierCuts(content.diagram, frame);
     content.showsTimes = !isManual && trace::capabilitiesOf(frame.trace.about()).seesTimes
         && frame.staging.shows("timers");
     addIdleTime(content, frame, isManual);

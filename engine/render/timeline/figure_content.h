@@ -23,8 +23,16 @@ std::optional<FigureContent> figureContentOf(const TimelineIndex&, const StepFig
 /// the arrows show.
 void summarizeNetworkFaults(MessageDiagram&, const TimelineFrame&);
 
+/// Begins the diagram with the cut links that earlier events have left, if there are any.
+void addEarlierCuts(MessageDiagram&, const TimelineFrame&);
+
+/// The colours of the bands that a figure has painted on its lanes, by the names of their roles.
+using RoleBands = std::map<std::string, ColorRole>;
+
+constexpr double roleBandOpacity = 0.3;
+
 /// Returns the key to the symbols that the figure uses, in lines of at most that width. The drawing
 /// is empty if the figure needs no key.
-Drawing drawFigureKey(const FigureContent&, double width, const TextMeasure&);
+Drawing drawFigureKey(const FigureContent&, const RoleBands&, double width, const TextMeasure&);
 
 } // namespace lightcone::render

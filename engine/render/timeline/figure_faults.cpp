@@ -48,6 +48,11 @@ std::string labelOfSides(const TimelineFrame& frame, const std::vector<std::vect
     if (sides.size() == 1) {
         return vocabulary.translate("the network heals");
     }
+    const auto smallest = std::ranges::min_element(sides, {}, &std::vector<NodeId>::size);
+    if (sides.size() == 2 && smallest->size() == 1) {
+        return fillPlaceholders(vocabulary.translate("{} is cut off"),
+                                {frame.about().nameOf(smallest->front())});
+    }
     std::string text;
     for (const auto& side : sides) {
         text += text.empty() ? "" : " |";
@@ -84,7 +89,67 @@ void blankOut(DiagramStep& step)
     step.texts.clear();
 }
 
+std::string labelOfCuts(const TimelineFrame& frame, const MemberLinks& cuts)
+{
+    if (const auto sides = sidesOfCuts(frame, cuts); !sides.empty()) {
+        return labelOfSides(frame, sides);
+    }
+    const auto& vocabulary = frame.options.vocabulary;
+    const auto isOneWay = [&](const auto& link) {
+        return !cuts.contains({link.second, link.first});
+    };
+    const auto count = static_cast<std::uint64_t>(std::ranges::count_if(
+        cuts, [&](const auto& link) { return link.first < link.second || isOneWay(link); }));
+    if (count > 1) {
+        return fillPlaceholders(vocabulary.translate("{} links are cut"),
+                                {withThousandsSeparators(count)});
+    }
+    const auto& link = *cuts.begin();
+    return fillPlaceholders(vocabulary.translate("the link {} is cut"),
+                            {frame.about().nameOf(link.first) + (isOneWay(link) ? "→" : "–")
+                             + frame.about().nameOf(link.second)});
+}
+
 } // namespace
+
+void addEarlierCuts(MessageDiagram& diagram, const TimelineFrame& frame)
+{
+    if (diagram.steps.empty()) {
+        return;
+    }
+    const auto first = diagram.steps.front().event;
+    MemberLinks cuts;
+    EventId newest;
+    for (const auto number : frame.index.landmarks()) {
+        if (number >= first.value) {
+            break;
+        }
+        newest = applyToLinks(cuts, frame.trace[EventId(number)], frame) ? EventId(number) : newest;
+    }
+    if (cuts.empty() || !frame.shows(newest)) {
+        return;
+    }
+    const HitTarget target{HitTarget::Kind::Fault, newest};
+    diagram.steps.insert(diagram.steps.begin(),
+                         {.event = first,
+                          .at = frame.trace[first].at,
+                          .hitTarget = target,
+                          .texts = {{labelOfCuts(frame, cuts), target, StepText::Kind::Quote}},
+                          .icon = IconKind::Cut,
+                          .color = ColorRole::Bad});
+    const auto shift = [](std::optional<std::size_t>& step) {
+        if (step) {
+            ++*step;
+        }
+    };
+    for (auto& arrow : diagram.arrows) {
+        shift(arrow.source);
+        shift(arrow.target);
+    }
+    for (auto& round : diagram.rounds) {
+        shift(round.step);
+    }
+}
 
 void summarizeNetworkFaults(MessageDiagram& diagram, const TimelineFrame& frame)
 {

@@ -17,7 +17,7 @@ struct KeyEntry
     std::string text;
 };
 
-std::vector<KeyEntry> keyEntriesOf(const FigureContent& content)
+std::vector<KeyEntry> keyEntriesOf(const FigureContent& content, const RoleBands& bands)
 {
     const auto& diagram = content.diagram;
     const auto& vocabulary = content.options.vocabulary;
@@ -57,6 +57,13 @@ std::vector<KeyEntry> keyEntriesOf(const FigureContent& content)
     if (hasStep([](const DiagramStep& step) { return step.hasLostWrite && !step.texts.empty(); })) {
         entries.push_back({boxWith(ColorRole::Bad), vocabulary.translate("lost in the crash")});
     }
+    for (const auto& [name, color] : bands) {
+        entries.push_back(
+            {RectItem{{0, -3, keySampleWidth, 6}, 3, {color, roleBandOpacity}}, name});
+    }
+    if (diagram.steps.empty()) {
+        entries.push_back({std::nullopt, vocabulary.translate("Nothing happens in this range.")});
+    }
     if (content.omitsRoutineMessages) {
         entries.push_back(
             {std::nullopt,
@@ -67,11 +74,12 @@ std::vector<KeyEntry> keyEntriesOf(const FigureContent& content)
 
 } // namespace
 
-Drawing drawFigureKey(const FigureContent& content, double width, const TextMeasure& measure)
+Drawing drawFigureKey(const FigureContent& content, const RoleBands& bands, double width,
+                      const TextMeasure& measure)
 {
     Drawing key{0, 0, {}};
     double x = 0;
-    for (auto& [sample, text] : keyEntriesOf(content)) {
+    for (auto& [sample, text] : keyEntriesOf(content, bands)) {
         const double indent = sample ? keySampleWidth + 6 : 0;
         const double needed = indent + measure.width(text, Typeface::Ui, keyTextSize);
         if (key.items.empty() || x + needed > width) {

@@ -67,9 +67,11 @@ public:
     {
     }
 
+    /// Returns the bands of the rows that have been painted.
+    [[nodiscard]] const RoleBands& bands() const { return m_bands; }
     [[nodiscard]] std::size_t rowCount() const { return m_layout.rows.size(); }
 
-    [[nodiscard]] Drawing paint(std::size_t number) const
+    [[nodiscard]] Drawing paint(std::size_t number)
     {
         const auto& row = m_layout.rows[number];
         const DiagramViewport view{m_gutter - row.left, m_gutter, m_gutter + row.right - row.left};
@@ -131,12 +133,18 @@ private:
     }
 
     /// Returns the lane's changes from the one that holds before the event on. A node that starts
-    /// later begins with its first change.
+    /// with the run begins with its initial role, also if the event precedes that start.
     [[nodiscard]] std::span<const LaneChange> changesFrom(NodeId lane, EventId event) const
     {
         const auto changes = changesOf(lane);
         const auto next = std::ranges::lower_bound(changes, event, {}, &LaneChange::event);
-        return {next == changes.begin() ? next : std::prev(next), changes.end()};
+        auto current = next == changes.begin() ? next : std::prev(next);
+        const auto& trace = m_index.trace();
+        while (changes.end() - current > 1 && current->life == Life::NotStarted
+               && trace[current[1].event].at == trace[EventId(1)].at) {
+            ++current;
+        }
+        return {current, changes.end()};
     }
 
     [[nodiscard]] std::string nameOfState(LaneChange state) const
@@ -290,7 +298,42 @@ private:
         return isShown ? nameOfState(state) : std::string();
     }
 
-    void paintLanes(TimelineFrame& frame, std::size_t number, std::size_t count) const
+    /// Returns the epoch that tells a leader from its rival when the row begins, such as "term 1".
+    /// Returns an empty text unless several nodes lead.
+    [[nodiscard]] std::string epochOfRival(NodeId lane, std::size_t number) const
+    {
+        const auto first = eventOfStep(m_layout.rows[number].firstStep);
+        const auto changes = changesFrom(lane, first);
+        const auto leads = [](std::span<const LaneChange> some) {
+            return !some.empty() && some.front().life == Life::Up
+                && some.front().tone == Tone::Strong;
+        };
+        if (!leads(changes)) {
+            return {};
+        }
+        const auto& state = changes.front();
+        bool hasRival = false;
+        for (const auto other : m_content.options.lanes) {
+            const auto theirs = changesFrom(other, first);
+            const auto end = eventOfStep(endOfRow(number));
+            for (std::size_t i = 0; other != lane && i < theirs.size() && theirs[i].event < end;
+                 ++i) {
+                hasRival = hasRival
+                    || (leads(theirs.subspan(i)) && theirs[i].role == state.role
+                        && theirs[i].epoch != state.epoch);
+            }
+        }
+        const auto label = roleLabel(m_about, state, m_content.options.vocabulary);
+        const auto name = nameOfState(state);
+        for (const std::string comma : {", ", "，"}) {
+            if (hasRival && label.starts_with(name + comma)) {
+                return label.substr(name.size() + comma.size());
+            }
+        }
+        return {};
+    }
+
+    void paintLanes(TimelineFrame& frame, std::size_t number, std::size_t count)
     {
         const double room = m_gutter - PlacedRow::letterWidth;
         for (const auto lane : std::span(frame.options.lanes).first(count)) {
@@ -318,6 +361,13 @@ private:
                     fitText(m_measure, {{0, y + 18}, role, ColorRole::Muted, figureRoleSize}, room),
                     target);
             }
+            if (auto epoch = role.empty() ? "" : epochOfRival(lane, number); !epoch.empty()
+                && m_geometry.lanes.spacing > 50
+                && m_measure.width(epoch, Typeface::Ui, figureRoleSize) <= room) {
+                frame.drawing.add(
+                    TextItem{{0, y + 31}, std::move(epoch), ColorRole::Muted, figureRoleSize},
+                    target);
+            }
             paintStates(frame, lane, number);
         }
         // Without the clients' messages, only the bars show which operations overlap.
@@ -329,16 +379,16 @@ private:
     /// Returns true if the box of the step that begins a state names that state.
     [[nodiscard]] bool isNamedByBox(const LaneChange& state) const
     {
-        const auto step = std::ranges::lower_bound(m_steps, state.event, {}, &DiagramStep::event);
+        const auto steps = std::ranges::equal_range(m_steps, state.event, {}, &DiagramStep::event);
         const auto name = nameOfState(state);
-        return step != m_steps.end() && step->event == state.event
-            && std::ranges::any_of(step->texts,
-                                   [&](const StepText& text) { return text.text.contains(name); });
+        return !steps.empty() && std::ranges::any_of(steps.back().texts, [&](const StepText& text) {
+            return text.text.contains(name);
+        });
     }
 
     /// Paints a band wherever the node is down or in an alarming state. A leading role gets a band
     /// if the figure shows how the role begins or ends.
-    void paintStates(TimelineFrame& frame, NodeId lane, std::size_t number) const
+    void paintStates(TimelineFrame& frame, NodeId lane, std::size_t number)
     {
         const auto first = eventOfStep(m_layout.rows[number].firstStep);
         const auto end = eventOfStep(endOfRow(number));
@@ -358,19 +408,21 @@ private:
                 std::min(endsInRow ? frame.xOf(next->event) : frame.scale.width, frame.scale.width);
             const bool endsInFigure = next != changes.end() && next->event <= m_last;
             const bool isNamed = isNamedByBox(*state);
-            const bool leads = state->tone == Tone::Strong
-                && (isNamed || (state->event < eventOfStep(0) && endsInFigure));
+            const bool isInitial = state->event < eventOfStep(0)
+                || frame.trace[state->event].kind == trace::Kind::Start;
+            const bool leads =
+                state->tone == Tone::Strong && (isNamed || (isInitial && endsInFigure));
             const bool isAlarming =
                 state->tone == Tone::Bad && !isAlarmingInitialRole(frame.trace, *state);
             if (left < right && (state->life != Life::Up || isAlarming || leads)) {
                 paintState(frame, *state, {left, frame.laneY.at(lane), right - left, 0},
-                           beginsInRow && !isNamed);
+                           beginsInRow && !isNamed && !isInitial);
             }
             state = next;
         }
     }
 
-    void paintState(TimelineFrame& frame, const LaneChange& state, Rect band, bool needsLabel) const
+    void paintState(TimelineFrame& frame, const LaneChange& state, Rect band, bool needsLabel)
     {
         const auto& vocabulary = frame.options.vocabulary;
         const HitTarget target{HitTarget::Kind::Lane, state.event, state.node};
@@ -384,7 +436,11 @@ private:
                 target);
         } else if (state.life == Life::Up && showsRole(m_about, state, vocabulary)) {
             const auto color = state.tone == Tone::Bad ? ColorRole::Cursor : ColorRole::Strong;
-            frame.drawing.add(RectItem{{band.x, y - 3, band.width, 6}, 3, {color, 0.3}}, target);
+            frame.drawing.add(RectItem{{band.x, y - 3, band.width, 6}, 3, {color, roleBandOpacity}},
+                              target);
+            if (auto name = nameOfState(state); !name.empty()) {
+                m_bands.emplace(std::move(name), color);
+            }
             if (needsLabel) {
                 tryLabelLane(frame, {{band.x, y}, nameOfState(state), color, 12, Typeface::UiBold},
                              band.x + band.width, target);
@@ -406,6 +462,7 @@ private:
     double m_gutter;
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;
+    RoleBands m_bands;
 };
 
 } // namespace
@@ -417,7 +474,7 @@ std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigu
     if (!content || content->options.lanes.empty()) {
         return std::nullopt;
     }
-    const FigureRowPainter rows(index, *content, figure, measure);
+    FigureRowPainter rows(index, *content, figure, measure);
     if (rows.rowCount() > figure.maxRows) {
         return std::nullopt;
     }
@@ -431,7 +488,8 @@ std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigu
     for (std::size_t i = 0; i < rows.rowCount(); ++i) {
         append(rows.paint(i), figureRowGap);
     }
-    append(drawFigureKey(*content, std::max(whole.width, figure.width / 2), measure), 6);
+    append(drawFigureKey(*content, rows.bands(), std::max(whole.width, figure.width / 2), measure),
+           6);
     return whole;
 }
 

@@ -53,7 +53,6 @@ TEST_F(HandoutJourney, ADuelBecomesAHandoutAndATrace)
     ASSERT_TRUE(testing_support::waitUntil([&] { return !title.text().isEmpty(); }));
     EXPECT_THAT(title.text().toStdString(),
                 testing::AllOf(HasSubstr("n2"), HasSubstr("blue"), HasSubstr("green")));
-    QTest::keyClicks(dialog.findChild<QComboBox*>(), "SVG");
     ASSERT_TRUE(QDir(folder.path()).mkdir("week 2"));
     dialog.findChildren<QLineEdit*>().last()->setText(folder.filePath("week 2/duel.svg"));
     const auto whole = contentOfExport(dialog);

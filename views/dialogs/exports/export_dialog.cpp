@@ -5,6 +5,7 @@
 #include "views/common/run/files/file_access.h"
 #include "views/common/run/queries/query_completer.h"
 #include "views/common/run/selection.h"
+#include "views/common/theme/picture_file.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/export_preview.h"
 
@@ -444,6 +445,13 @@ void ExportDialog::write()
     auto path = m_path->text().trimmed();
     if (path.startsWith(QStringLiteral("~/"))) {
         path.replace(0, 1, QDir::homePath());
+    }
+    // The extension of a picture's name decides its format, so the dialog shows and remembers that.
+    if (const auto extension = QFileInfo(path).suffix().toLower();
+        common::theme::isPictureExtension(extension)
+        && common::theme::isPictureExtension(format().extension)) {
+        const QSignalBlocker keepsName(m_format);
+        selectFormat(extension.toUpper());
     }
     if (const auto made = exportOptions(); !made || path.isEmpty()) {
         showError(made ? tr("Choose a file first.") : common::run::errorText(made.error()));

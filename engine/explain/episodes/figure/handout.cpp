@@ -61,7 +61,7 @@ std::string defaultTitleOf(const trace::Trace& trace, const render::SvgOptions& 
             const bool isAlone = !firstEventOfKind(trace, trace::Kind::Request,
                                                    EventId(request.value + 1), options.last);
             return isAlone ? render::fillPlaceholders(
-                                 vocabulary.translate("How the cluster handles {}"), {label})
+                                 vocabulary.translate("How the cluster handles “{}”"), {label})
                            : vocabulary.translate("How the cluster handles its requests");
         }
     }

@@ -219,6 +219,32 @@ TEST(Handout, NamesTheSidesOfAPartitionOnce)
                                      HasSubstr("2")));
 }
 
+TEST(Handout, ARangeShowsTheIsolationAndTheTermOfAnOldLeader)
+{
+    const auto run = test::recordText("cluster raft nodes=3 checkQuorum=false\nfire n1 election\n"
+                                      "until n1.role == leader\nrun 20ms\nisolate n1\nrun 500ms\n");
+    const auto last = roundsOfHandout(run.trace, {}).back();
+    const auto page = handoutOf(run, {{.first = last.first, .last = last.last}}).drawing;
+    EXPECT_TRUE(std::ranges::any_of(page.items, [](const render::DrawingItem& item) {
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
+        return text != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Fault
+            && text->text.contains("n1");
+    }));
+    EXPECT_THAT(allTexts(page), Contains("term 1"));
+}
+
+TEST(Handout, NamesTheInitialRolesAtTheLanesAndNotInBoxes)
+{
+    const auto run =
+        test::recordText("cluster load_balancer backends=2\nrequest fetch x\nuntil replied\n");
+    const auto page = handoutOf(run).drawing;
+    EXPECT_THAT(allTexts(page), IsSupersetOf({"agent", "balancer", "backend"}));
+    for (const auto& item : page.items) {
+        EXPECT_FALSE(item.hitTarget.kind == render::HitTarget::Kind::Event
+                     && (*run.trace)[item.hitTarget.event].kind == trace::Kind::Start);
+    }
+}
+
 TEST(Handout, LeavesOutTheProbesThatChangeNothing)
 {
     const auto run = test::recordText("cluster load_balancer backends=3\nrun 100ms\ncrash b2\n"

@@ -194,6 +194,31 @@ TEST_F(ClusterTools, HoveringPreviewsAChoiceAndADoubleClickTakesOnlyThatOne)
     EXPECT_EQ(cutDirections(), 0);
 }
 
+TEST_F(ClusterTools, InSlowMotionAMessageGetsAFrameBetweenTwoOfTheRun)
+{
+    openCluster("cluster raft nodes=3 latency=10ms\n");
+    const auto send = lastEventOf(trace::Kind::Send);
+    const auto sent = run().timeOf(send);
+    run().cursor().setEvent(send, sent);
+    ASSERT_TRUE(waitUntil([&] { return run().state() && run().state()->event == send; }));
+    const auto dotAt = [&]() -> QPointF {
+        for (const auto& item : nodes().drawing().items) {
+            const auto* dot = std::get_if<render::EllipseItem>(&item.shape);
+            if (dot != nullptr && item.hitTarget.event == send) {
+                return {dot->centre.x, dot->centre.y};
+            }
+        }
+        return {};
+    };
+    const auto start = dotAt();
+    nodes().setSpeed(0.01);
+    run().cursor().setInstant(send, sent + 4ms);
+    const auto between = dotAt();
+    ASSERT_TRUE(waitUntil([&] { return dotAt() != between; }));
+    EXPECT_NE(between, start);
+    EXPECT_LT((between - (start + dotAt()) / 2).manhattanLength(), 0.5);
+}
+
 TEST_F(ClusterTools, TheDividerGivesTheNodesMoreRoom)
 {
     openCluster("cluster raft nodes=5\n");

@@ -316,13 +316,29 @@ private:
         return {point.x - ahead.y * aside, point.y + ahead.x * aside};
     }
 
+    /// Returns the first share, from `share` towards the link's middle, at which the dot covers no
+    /// tag or badge. A message often rests at an end of its link.
+    [[nodiscard]] double firstFreeShare(const VisibleMessage& message, double share) const
+    {
+        constexpr int steps = 16;
+        for (int step = 0; step < steps; ++step) {
+            const double tried = share + (0.5 - share) * 0.7 * step / steps;
+            const auto at = message.wire.at(tried);
+            if (m_canvas.isFree(Rect{at.x, at.y}.grown(message.radius() - 2))) {
+                return tried;
+            }
+        }
+        return share;
+    }
+
     /// Places the dot between the ends of its link, with room for its arrowhead. A dot with a
     /// number moves along the link to a free place, and loses its number if there is none.
     void placeDot(VisibleMessage& message)
     {
         const double length = message.wire.length();
-        const double start = std::min(0.4, message.radius() / length);
-        const double end = 1 - std::min(0.5, (message.radius() + headLength) / length);
+        const double start = firstFreeShare(message, std::min(0.4, message.radius() / length));
+        const double end =
+            firstFreeShare(message, 1 - std::min(0.5, (message.radius() + headLength) / length));
         const double ideal = start + message.share * (end - start);
         for (int step = 0; message.number > 0 && step < 60; ++step) {
             const int along = step % 20;

@@ -215,6 +215,19 @@ TEST_F(BroadcastInFlight, HasDotsWithTailsAndALegendButNoLabelInAFreeRun)
     EXPECT_EQ(labels[0].first, dots[2].first);
 }
 
+TEST_F(BroadcastInFlight, StartsOutsideTheTagOfItsSender)
+{
+    run.options.gauges = {{.kind = GaugeKind::Mark,
+                           .text = "is a candidate now",
+                           .node = run.state.flights.front().from}};
+    const auto texts = run.itemsOf<TextItem>(HitTarget::Kind::Node);
+    for (const auto& [message, dot] : run.itemsOf<EllipseItem>(HitTarget::Kind::Flight)) {
+        for (const auto& [node, text] : texts) {
+            EXPECT_FALSE(textBounds(SvgMeasure(), text).contains(dot.centre)) << text.text;
+        }
+    }
+}
+
 TEST_F(BroadcastInFlight, HasOneLabelAndNoLegendInALesson)
 {
     run.options.labelsMessages = true;

@@ -221,7 +221,7 @@ protected:
         read(nodes().board(), nodes().board().board().drawing);
         read(strip(), strip().drawing());
         read(canvas(), canvas().renderedTimeline()->drawing);
-        for (const auto* widget : window().stage().findChildren<QWidget*>()) {
+        for (const auto* widget : window().findChildren<QWidget*>()) {
             const auto text = widget->property("text").toString();
             if (widget->isVisible() && widget->window() == &window() && !text.isEmpty()) {
                 texts.emplace_back(

@@ -62,11 +62,15 @@ void PanelSet::connectStage()
     };
     followRun();
     connect(&run, &RunView::opened, this, followRun);
-    connect(&run, &RunView::selectionChanged, this, [this, &run] {
-        if (!run.selection().innerRange()) {
-            m_stage.closeMessages();
-        }
-    });
+    // Queued, because a new selection first clears the previous one.
+    connect(
+        &run, &RunView::selectionChanged, this,
+        [this, &run] {
+            if (!run.selection().innerRange()) {
+                m_stage.closeMessages();
+            }
+        },
+        Qt::QueuedConnection);
     connect(&run.stepper(), &common::run::ManualStepper::modeChanged, &m_stage,
             &Stage::closeMessages);
     connect(m_topology, &Topology::nodesShareChanged, this,

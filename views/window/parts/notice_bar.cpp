@@ -38,13 +38,14 @@ NoticeBar::NoticeBar(const common::theme::Theme& theme, QWidget* parent)
     , m_close(quietButton(theme, QStringLiteral("close"), tr("Dismiss"), this))
 {
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(Space::medium, Space::tight + 2, Space::tight + 2, Space::tight + 2);
+    row->setContentsMargins(Space::medium, 2, Space::tight, 2);
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     row->addWidget(m_text, 1);
     m_cancel->setObjectName(QStringLiteral("cancelWork"));
     m_cancel->setFocusPolicy(Qt::NoFocus); // keyboard users cancel with Esc
+    m_cancel->setProperty("link", true);
     m_cancel->hide();
     connect(m_cancel, &QPushButton::clicked, this, &NoticeBar::cancelRequested);
     row->addWidget(m_cancel, 0, Qt::AlignTop);

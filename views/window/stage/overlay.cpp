@@ -2,6 +2,7 @@
 
 #include <QBoxLayout>
 #include <QEvent>
+#include <QMenuBar>
 #include <QPainter>
 
 #include <algorithm>
@@ -9,7 +10,7 @@
 namespace lightcone::window {
 
 Overlay::Overlay(const common::theme::Theme& theme, QWidget& anchor)
-    : QWidget(anchor.parentWidget())
+    : QWidget(anchor.window())
     , m_theme(theme)
     , m_anchor(anchor)
     , m_rows(new QVBoxLayout(this))
@@ -17,6 +18,7 @@ Overlay::Overlay(const common::theme::Theme& theme, QWidget& anchor)
     m_rows->setContentsMargins(0, 0, 0, 0);
     m_rows->setSizeConstraint(QLayout::SetNoConstraint);
     anchor.installEventFilter(this);
+    parentWidget()->installEventFilter(this);
     installEventFilter(this);
 }
 
@@ -25,14 +27,26 @@ bool Overlay::eventFilter(QObject* watched, QEvent* event)
     const auto type = event->type();
     if (watched == this ? type == QEvent::LayoutRequest || type == QEvent::Show
                         : type == QEvent::Resize || type == QEvent::Move) {
-        constexpr int margin = common::theme::Space::small;
-        const int wide = m_anchor.width() - 2 * margin;
-        const int high = std::max(m_rows->heightForWidth(wide), m_rows->minimumSize().height());
-        const int top = m_anchor.height() - high;
-        setGeometry(m_anchor.x() + margin, m_anchor.y() + top, wide, high);
-        raise();
+        place();
     }
     return false;
+}
+
+void Overlay::place()
+{
+    constexpr int margin = common::theme::Space::small;
+    const auto* menus = parentWidget()->findChild<QMenuBar*>(QString(), Qt::FindDirectChildrenOnly);
+    const bool isOnMenus = menus != nullptr && menus->isVisible() && !menus->actions().isEmpty();
+    QRect room(m_anchor.mapTo(parentWidget(), QPoint()), m_anchor.size());
+    if (isOnMenus) {
+        const auto* corner = menus->cornerWidget();
+        room.setLeft(menus->actionGeometry(menus->actions().last()).right());
+        room.setRight(corner != nullptr ? corner->x() : menus->width());
+    }
+    const int wide = room.width() - 2 * margin;
+    const int high = std::max(m_rows->heightForWidth(wide), m_rows->minimumSize().height());
+    setGeometry(room.x() + margin, isOnMenus ? 2 : room.bottom() + 1 - high, wide, high);
+    raise();
 }
 
 /// Paints an opaque background, because the banners themselves are translucent.

@@ -8,8 +8,8 @@ class QBoxLayout;
 
 namespace lightcone::window {
 
-/// Rows that float over the bottom edge of a sibling widget, without taking space from its
-/// layout.
+/// Rows that float over the empty middle of the window's menu bar, where they neither move nor
+/// cover anything. Without a menu bar, they float over the bottom edge of `anchor`.
 class Overlay final : public QWidget
 {
 public:
@@ -22,6 +22,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    void place();
+
     const common::theme::Theme& m_theme;
     QWidget& m_anchor;
     QBoxLayout* m_rows;

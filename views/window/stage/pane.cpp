@@ -18,6 +18,21 @@ namespace {
 constexpr double cardRadius = 10;
 constexpr int headHeight = 34;
 
+/// Measures every tab in bold type, so that choosing a tab moves no other tab.
+class SteadyTabBar final : public QTabBar
+{
+public:
+    using QTabBar::QTabBar;
+
+protected:
+    [[nodiscard]] QSize tabSizeHint(int index) const override
+    {
+        constexpr int marginsAndPadding = 14; // see window.qss
+        return {fontMetrics().horizontalAdvance(tabText(index)) + marginsAndPadding,
+                QTabBar::tabSizeHint(index).height()};
+    }
+};
+
 void moveIntoLayout(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool shown)
 {
     if (layout.indexOf(&widget) < 0) {
@@ -60,7 +75,7 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     , m_theme(theme)
     , m_style(style)
     , m_head(new QWidget(this))
-    , m_tabs(new QTabBar(m_head))
+    , m_tabs(new SteadyTabBar(m_head))
     , m_tools(new QWidget(m_head))
     , m_maximize(makeMaximizeButton(theme, m_head))
     , m_row(new QHBoxLayout(m_head))

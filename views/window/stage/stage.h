@@ -39,10 +39,9 @@ public:
     void setScrubber(QWidget& scrubber);
     /// Sets the two ends of the bar. A lesson hides the transport, because it has its own.
     void setBarEnds(QWidget& transport, QWidget& clock);
-    /// All pictures, with their banners and footers.
+    /// All pictures, with their footer.
     [[nodiscard]] QWidget& pictures() const { return *m_pictures; }
-    /// Returns the layout for messages that float over the lower edge of the pictures, and so move
-    /// nothing.
+    /// Returns the layout for messages that float, and so move nothing; see Overlay.
     [[nodiscard]] QBoxLayout& banners() const { return *m_banners; }
     /// Returns the layout for a lesson's texts during free exploration: a band of fixed height in
     /// the column.

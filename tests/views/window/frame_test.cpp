@@ -398,7 +398,7 @@ TEST_F(Frame, TheClusterIsLargeUntilTheUserOpensSomethingElse)
     auto& list = child<panels::episodes::EpisodeList>();
     emit list.rows().back()->chosen();
     EXPECT_EQ(placeOf(PanelId::Timeline), playing) << "a selection opens nothing";
-    emit list.messagesRequested(Instant(1s), Instant(1500ms));
+    emit list.rows().back()->messagesRequested();
     EXPECT_GT(placeOf(PanelId::Timeline).height(), height / 2);
     pressKeyOf("toEnd");
     EXPECT_EQ(placeOf(PanelId::Timeline), playing);

@@ -313,6 +313,7 @@ void EpisodeList::addRow()
     }
     connect(row, &EpisodeRow::chosen, this, [this, place] { activateRow(place); });
     connect(row, &EpisodeRow::messagesRequested, this, [this, place] {
+        emit messagesOpened();
         if (const auto* episode = episodeOf(place)) {
             goTo(place, *episode, explain::episodes::focusOf(*episode, *m_run.trace()).event);
         }

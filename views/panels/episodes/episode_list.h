@@ -46,6 +46,8 @@ public:
 
 signals:
     void messagesRequested(lightcone::Instant from, lightcone::Instant to);
+    /// The user has clicked *Show the messages*, and not only selected an episode.
+    void messagesOpened();
     void whatIfRequested(lightcone::EventId act);
     void mitigationsRequested(const lightcone::explain::incidents::Incident& incident);
     void checksRequested();

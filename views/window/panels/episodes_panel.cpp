@@ -24,9 +24,10 @@ EpisodesPanel::EpisodesPanel(PanelSet& panels)
 void EpisodesPanel::connectTo(WindowCommands& commands)
 {
     using panels::episodes::EpisodeList;
+    connect(m_view, &EpisodeList::messagesOpened, &m_stage, &Stage::openMessages);
     connect(m_view, &EpisodeList::messagesRequested, this, [this](Instant from, Instant to) {
         auto& timeline = m_panels.timeline();
-        m_stage.openMessages();
+        m_stage.reveal(PanelId::Timeline);
         timeline.showMessages(from, to);
         // The step axis may not fit all messages of the range, so centre on the cursor.
         if (timeline.canvas().showsSteps()) {

@@ -211,9 +211,11 @@ TEST_F(ClusterTools, InSlowMotionAMessageGetsAFrameBetweenTwoOfTheRun)
         return {};
     };
     const auto start = dotAt();
-    nodes().setSpeed(0.01);
+    // No event is processed before the next line, so the playback has not moved the cursor yet.
+    window().actions()["play"]->trigger();
     run().cursor().setInstant(send, sent + 4ms);
     const auto between = dotAt();
+    window().actions()["play"]->trigger();
     ASSERT_TRUE(waitUntil([&] { return dotAt() != between; }));
     EXPECT_NE(between, start);
     EXPECT_LT((between - (start + dotAt()) / 2).manhattanLength(), 0.5);

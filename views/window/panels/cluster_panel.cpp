@@ -75,8 +75,11 @@ void ClusterPanel::connectFaults(FaultCommands& faults)
     using panels::topology::Topology;
     connect(&m_shared.playback, &common::run::PlaybackController::changed, this, [this] {
         const auto& playback = m_shared.playback;
-        const auto factor =
-            playback.followsRealNodes() ? 1 : playback.paceAt(playback.pace()).factor;
+        // The pace of lessons has no fixed factor, and is always slow motion.
+        const auto pace = playback.paceAt(playback.pace());
+        const double factor = playback.followsRealNodes() ? 1
+            : pace == session::lessonPace                 ? 0.01
+                                                          : pace.factor;
         m_view.setSpeed(playback.isPlaying() ? factor : 0);
     });
     m_view.toolbar().setRepairAction(m_actions["repair"]);

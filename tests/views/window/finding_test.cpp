@@ -78,6 +78,7 @@ TEST(SearchWords, AWordWithADigitStandsAlone)
     EXPECT_TRUE(containsWord("AppendEntries x=10, x=1", "X=1"));
     EXPECT_FALSE(containsWord("AppendEntries x=10", "x=1"));
     EXPECT_FALSE(containsWord("max=1", "x=1"));
+    EXPECT_TRUE(containsWord("k3=57", "k3="));
     EXPECT_FALSE(containsWord("n12", "n1"));
     EXPECT_TRUE(containsWord("投票给n1", "n1"));
     EXPECT_TRUE(containsWord("RequestVote", "vote"));

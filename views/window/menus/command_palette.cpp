@@ -170,8 +170,11 @@ void CommandModel::setFilterText(const QString& typed)
     beginResetModel();
     m_shown = m_typedCommands ? m_typedCommands(typed.simplified()) : std::vector<PaletteCommand>();
     std::vector<std::pair<std::pair<MatchRank, int>, std::size_t>> found;
+    const bool isCommand = !m_shown.empty(); // and so not a question for the lessons
     for (std::size_t i = 0; i < m_commands.size(); ++i) {
-        const auto match = matchOf(typed.trimmed(), m_commands[i]);
+        const auto match = isCommand && m_commands[i].rank
+            ? std::nullopt
+            : matchOf(typed.trimmed(), m_commands[i]);
         if (match && !std::ranges::contains(m_shown, m_commands[i].text, &PaletteCommand::text)) {
             found.emplace_back(*match, i);
         }

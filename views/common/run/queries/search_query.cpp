@@ -130,7 +130,10 @@ bool containsWord(const QString& text, const QString& word)
     };
     for (auto at = text.indexOf(word, 0, Qt::CaseInsensitive); at >= 0;
          at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) {
-        if (!mustStandAlone || (!continuesAt(at - 1) && !continuesAt(at + word.size()))) {
+        const auto end = at + word.size();
+        if (!mustStandAlone
+            || (!(continuesAt(at) && continuesAt(at - 1))
+                && !(continuesAt(end - 1) && continuesAt(end)))) {
             return true;
         }
     }

@@ -16,7 +16,7 @@ Result<analysis::query::Query> searchQueryOf(const QString& typed, const RunView
 bool isEventQuery(const QString& typed, const RunView& run);
 
 /// Returns true if the text has the word, ignoring case. A word with a digit must stand alone, so
-/// that `n1` is not found in `n12`, nor `x=1` in `max=1`.
+/// that `n1` is not found in `n12`, nor `x=1` in `max=1`. `k3=` is found in `k3=57`.
 bool containsWord(const QString& text, const QString& word);
 
 } // namespace lightcone::common::run

@@ -142,6 +142,25 @@ TEST_F(Choosing, AMouseThatOnlyCrossesACrashChangesNothing)
     EXPECT_EQ(field("n2", "votedFor"), "n1");
 }
 
+TEST_F(Choosing, CrashesStayInReachAndInPlace)
+{
+    beginStepping("raft nodes=5 preVote=false");
+    const auto placeOfCrash = [this] {
+        const auto* chip = rowMatching("^Crash n4");
+        const auto centre = chip->mapTo(&window(), chip->rect().center());
+        EXPECT_EQ(window().childAt(centre), chip);
+        return centre;
+    };
+    const auto before = placeOfCrash();
+    for (const auto* choice :
+         {"^election timer, n1", "^election timer, n2", "^election timer, n3", "^Crash n2"}) {
+        take(choice);
+        EXPECT_EQ(placeOfCrash(), before) << choice;
+    }
+    take("^Restart n2");
+    EXPECT_EQ(run().state()->node(idOf("n2"))->life, trace::Life::Up);
+}
+
 TEST_F(Choosing, TheDiagramPreviewsUnderTheMouse)
 {
     beginElection();

@@ -192,7 +192,7 @@ void ChoiceListView::revealSelection()
             ensureWidgetVisible(line, 0, Space::section);
         }
     }
-    const auto* pointed = m_content->childAt(m_content->mapFromGlobal(QCursor::pos()));
+    const auto* pointed = childAt(mapFromGlobal(QCursor::pos()));
     if (const auto* row = qobject_cast<const ChoiceRow*>(pointed); row != nullptr && followsMouse) {
         m_stepper.hover(row->index());
     }
@@ -224,6 +224,14 @@ void ChoiceListView::rebuild()
             line->deleteLater(); // this call may come from a click on the line
         }
     }
+    if (m_faultLines) {
+        m_faultLines->hide();
+        m_faultLines->deleteLater();
+    }
+    m_faultLines = new QWidget(this);
+    auto* faults = new QVBoxLayout(m_faultLines);
+    faults->setContentsMargins(0, 0, 0, 0);
+    faults->setSpacing(0);
     m_shown.clear();
     const auto& list = m_stepper.state().list();
     m_builtMoment = m_stepper.state().moment();
@@ -244,7 +252,7 @@ void ChoiceListView::rebuild()
         nothing->setWordWrap(true);
         m_lines->addWidget(nothing);
     }
-    int height = 0;
+    int height = placeFaultLines();
     for (int i = 0; i < m_lines->count(); ++i) {
         // Show the new lines now. Otherwise the list would be empty for one frame.
         auto* line = m_lines->itemAt(i)->widget();
@@ -261,6 +269,24 @@ void ChoiceListView::rebuild()
         }
     }
     m_lines->addStretch(1);
+}
+
+/// Pins the restarts and crashes below the scrolled lines, so that they are always in reach and in
+/// one place. The lines of a large cluster scroll with the others. Returns the pinned height.
+int ChoiceListView::placeFaultLines()
+{
+    const int needed = m_faultLines->sizeHint().height();
+    const auto room = contentsRect();
+    const int pinned = needed <= room.height() / 2 ? std::max(needed, 0) : 0;
+    setViewportMargins(0, 0, 0, pinned);
+    if (pinned > 0) {
+        m_faultLines->setGeometry(room.x(), room.bottom() + 1 - pinned,
+                                  usableWidth() + Space::small + Space::tight, pinned);
+        m_faultLines->show();
+    } else {
+        m_lines->addWidget(m_faultLines);
+    }
+    return pinned;
 }
 
 void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> entries)
@@ -362,9 +388,9 @@ void ChoiceListView::addHeading(const session::ChoiceGroup& group,
     m_lines->addWidget(heading);
 }
 
-/// Adds a line of the list in which the widgets wrap as words do. The first widget stands alone if
+/// Fills a line of the list with widgets that wrap as words do. The first widget stands alone if
 /// the others then fit into one row.
-void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widgets)
+void ChoiceListView::wrapInto(QWidget& line, const std::vector<QWidget*>& widgets)
 {
     auto* rows = new QVBoxLayout(&line);
     const bool isSetOff = !m_isPresented && m_lines->count() > 0;
@@ -393,20 +419,44 @@ void ChoiceListView::addWrapped(QWidget& line, const std::vector<QWidget*>& widg
             room = 0;
         }
     }
-    m_lines->addWidget(&line);
 }
 
 void ChoiceListView::addChips(std::size_t group, std::span<const std::size_t> entries)
 {
-    auto* line = new QWidget(m_content);
-    std::vector<QWidget*> widgets{
-        new GroupTitle(m_theme, m_stepper.state().list().groups[group], m_isPresented)};
-    for (const auto index : entries) {
-        m_shown.push_back({makeRow(index, true, line), line});
-        widgets.push_back(m_shown.back().row);
+    const auto& list = m_stepper.state().list();
+    const auto kind = list.groups[group].kind;
+    std::vector indexes(entries.begin(), entries.end());
+    // A node that is down leaves a gap among the crashes, so that the other chips stay in place.
+    for (const auto index : m_builtEntries) {
+        if (kind == GroupKind::Crashes
+            && list.entries[index].choice.kind == session::Choice::Kind::Restart) {
+            indexes.push_back(index);
+        }
+    }
+    std::ranges::stable_sort(indexes, {},
+                             [&](std::size_t index) { return list.entries[index].choice.node; });
+    auto* parent = kind >= GroupKind::Restarts ? m_faultLines.get() : m_content;
+    auto* line = new QWidget(parent);
+    std::vector<QWidget*> widgets{new GroupTitle(m_theme, list.groups[group], m_isPresented)};
+    std::vector<QWidget*> gaps;
+    for (const auto index : indexes) {
+        auto* chip = makeRow(index, true, line);
+        widgets.push_back(chip);
+        if (list.entries[index].group == group) {
+            m_shown.push_back({chip, line});
+        } else {
+            gaps.push_back(chip);
+        }
     }
     std::ranges::copy(makeLinks(group, entries.size()), std::back_inserter(widgets));
-    addWrapped(*line, widgets);
+    wrapInto(*line, widgets);
+    for (auto* gap : gaps) {
+        auto policy = gap->sizePolicy();
+        policy.setRetainSizeWhenHidden(true);
+        gap->setSizePolicy(policy);
+        gap->hide();
+    }
+    parent->layout()->addWidget(line);
 }
 
 /// Adds the last line of a presentation, with a link for each group that has no line of its own.
@@ -426,7 +476,9 @@ void ChoiceListView::addFoldedGroups()
         }
     }
     if (!links.empty()) {
-        addWrapped(*new QWidget(m_content), links);
+        auto* line = new QWidget(m_content);
+        wrapInto(*line, links);
+        m_lines->addWidget(line);
     }
 }
 

@@ -3,6 +3,7 @@
 #include "views/common/theme/theme.h"
 #include "views/panels/stepping/choice_commands.h"
 
+#include <QPointer>
 #include <QScrollArea>
 
 #include <span>
@@ -58,9 +59,10 @@ private:
     void addGroup(std::size_t group, std::span<const std::size_t> entries);
     [[nodiscard]] std::vector<QToolButton*> makeLinks(std::size_t group, std::size_t shownCount);
     void addHeading(const session::ChoiceGroup& group, const std::vector<QToolButton*>& links);
-    void addWrapped(QWidget& line, const std::vector<QWidget*>& widgets);
+    void wrapInto(QWidget& line, const std::vector<QWidget*>& widgets);
     void addChips(std::size_t group, std::span<const std::size_t> entries);
     void addFoldedGroups();
+    int placeFaultLines();
     [[nodiscard]] ChoiceRow* makeRow(std::size_t index, bool isChip, QWidget* parent);
     [[nodiscard]] int usableWidth() const;
 
@@ -69,6 +71,7 @@ private:
     ChoiceCommands m_commands;
     ListContent* m_content;
     QVBoxLayout* m_lines;
+    QPointer<QWidget> m_faultLines; ///< the restarts and crashes
     std::vector<ShownEntry> m_shown;
     /// What the widgets were built for.
     std::shared_ptr<const session::SteppingMoment> m_builtMoment;

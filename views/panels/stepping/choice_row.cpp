@@ -88,13 +88,20 @@ QFont ChoiceRow::fontOf(Typeface face) const
     return m_theme.font(face, m_style.isPresented && !isChip() ? FontSize::large : FontSize::body);
 }
 
-/// A sentence that does not fit would lose its end, which names the nodes.
+int ChoiceRow::textRight() const
+{
+    return (m_buttons != nullptr && !m_buttons->isHidden() ? m_buttons->x() : width())
+        - Space::tight;
+}
+
+/// A sentence that does not fit would lose its end, which names the nodes. A message that cannot
+/// arrive shows the reason instead.
 bool ChoiceRow::showsSentence() const
 {
     const int needed =
         QFontMetrics(fontOf(Typeface::UiBold)).horizontalAdvance(q(m_entry.sentence));
-    return m_style.isPresented && !isChip() && !m_entry.isBundle
-        && textIndent() + needed + Space::tight <= width();
+    return m_style.isPresented && !isChip() && !m_entry.isBundle && m_entry.remark.empty()
+        && textIndent() + needed <= textRight();
 }
 
 std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
@@ -114,10 +121,13 @@ std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
         parts.push_back({tr("violation"), plain, ColorRole::Bad});
     }
     // A presentation has no headings, so a row says what its heading would.
-    const auto& label =
+    if (m_style.isPresented && !m_entry.remark.empty()) {
+        parts.push_back({q(m_entry.remark), plain, ColorRole::Bad});
+    }
+    const auto& detail =
         m_style.isPresented && m_entry.isSingleMessage() ? m_entry.label : m_entry.detail;
-    if (const auto& detail = isSentence ? m_entry.remark : label; !detail.empty()) {
-        parts.push_back({q(detail), plain, isSentence ? ColorRole::Muted : m_entry.color});
+    if (!isSentence && !detail.empty()) {
+        parts.push_back({q(detail), plain, m_entry.color});
     }
     return parts;
 }
@@ -147,17 +157,14 @@ void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(rect().adjusted(Space::small, 0, 0, 0), Qt::AlignVCenter,
                          QString::number(m_entry.number));
     }
-    auto room = rect().adjusted(isChip() ? chipPadding + 1 : textIndent(), 0, -Space::tight, 0);
-    const auto elision = showsSentence() ? Qt::ElideMiddle : Qt::ElideRight;
-    if (m_buttons != nullptr && !m_buttons->isHidden()) {
-        room.setRight(m_buttons->x() - Space::tight);
-    }
+    auto room = rect().adjusted(isChip() ? chipPadding + 1 : textIndent(), 0, 0, 0);
+    room.setRight(textRight());
     for (const auto& part : textParts()) {
         const QFontMetrics metrics(part.font);
         painter.setFont(part.font);
         painter.setPen(m_theme.colorOf(part.color));
         painter.drawText(room, Qt::AlignVCenter | Qt::TextSingleLine,
-                         metrics.elidedText(part.text, elision, room.width()));
+                         metrics.elidedText(part.text, Qt::ElideRight, room.width()));
         room.setLeft(room.left() + metrics.horizontalAdvance(part.text)
                      + (isChip() ? chipPadding : Space::small + 2));
     }

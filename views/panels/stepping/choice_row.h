@@ -62,6 +62,7 @@ private:
     };
 
     [[nodiscard]] QFont fontOf(render::Typeface face) const;
+    [[nodiscard]] int textRight() const;
     [[nodiscard]] bool showsSentence() const;
     [[nodiscard]] std::vector<TextPart> textParts() const;
     void placeButtons();

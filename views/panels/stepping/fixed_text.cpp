@@ -8,6 +8,17 @@
 
 namespace lightcone::panels::stepping {
 
+double sizeForOneLine(const common::theme::Theme& theme, const QString& text, int width)
+{
+    using common::theme::FontSize;
+    for (const double size : {FontSize::body, FontSize::small}) {
+        if (QFontMetrics(theme.font(render::Typeface::Ui, size)).horizontalAdvance(text) <= width) {
+            return size;
+        }
+    }
+    return FontSize::tiny;
+}
+
 FixedText::FixedText(const common::theme::Theme& theme, QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)

@@ -8,6 +8,10 @@
 
 namespace lightcone::panels::stepping {
 
+/// Returns the largest size for running text at which the text fits into one line, or else the
+/// smallest size.
+double sizeForOneLine(const common::theme::Theme& theme, const QString& text, int width);
+
 /// A label whose height does not depend on its text, so that nothing beside the label moves. The
 /// text wraps, and ends with … where the height ends. The tooltip has the whole text.
 class FixedText final : public QLabel

@@ -1,5 +1,7 @@
 #include "views/panels/stepping/list_content.h"
 
+#include "views/panels/stepping/fixed_text.h"
+
 #include <QPainter>
 
 #include <utility>
@@ -45,7 +47,8 @@ void ListContent::paintEvent(QPaintEvent* /*event*/)
     painter.setBrush(m_theme.colorOf(render::ColorRole::Calm, 0.12));
     painter.drawRoundedRect(line->geometry().adjusted(0, 0, 0, gap), radius, radius);
     const QRect room(indent, line->geometry().bottom(), width() - indent - Space::tight, gap);
-    painter.setFont(previewFont());
+    painter.setFont(
+        m_theme.font(render::Typeface::Ui, sizeForOneLine(m_theme, preview, room.width())));
     painter.setPen(m_theme.colorOf(color));
     painter.drawText(room, Qt::AlignTop | Qt::TextSingleLine,
                      painter.fontMetrics().elidedText(preview, Qt::ElideRight, room.width()));

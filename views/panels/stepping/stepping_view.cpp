@@ -199,8 +199,10 @@ void SteppingView::refreshPreview()
         }
         FixedText::Paragraph outcome{q(preview->outcome),
                                      m_isPresented ? ColorRole::Calm : ColorRole::Text};
-        if (m_isPresented && m_preview->lineCountOf(outcome) > 1) {
-            outcome.size = FontSize::small;
+        if (m_isPresented) {
+            outcome.size =
+                sizeForOneLine(m_theme, outcome.text, m_preview->contentsRect().width() - 2);
+            outcome.maxLines = 1;
         }
         paragraphs.push_back(std::move(outcome));
         for (const auto& text : preview->details) {

@@ -151,8 +151,13 @@ RenderRequest DiagramContent::renderRequest() const
     if (m_mode.showsOverview()) {
         request.overview = overviewOptions();
         request.overview->fillsHeight = true;
+        // The strip has the faults and responses. A zoomed overview repeats them in more detail,
+        // unless the lanes need that height.
+        constexpr std::size_t rowsBesideLanes = 4;
+        const bool hasRoom = request.trace->about().members.size() + rowsBesideLanes
+            <= render::fittingLanes(request.scale.height);
         request.onlyLanes =
-            m_isAboveStrip && (m_viewport.keepsWholeRun() || m_run.selection().range());
+            m_isAboveStrip && (m_viewport.keepsWholeRun() || m_run.selection().range() || !hasRoom);
         if (m_previewTrace) {
             request.trace = m_previewTrace;
             request.last = trace::newestEvent;

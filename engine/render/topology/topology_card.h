@@ -49,7 +49,8 @@ constexpr double nodeLineHeight = 14;
 /// The distance from a node's border to the middle of its timer's ring.
 constexpr double timerRingGap = 4;
 
-/// The height that a row of the messages' legend takes, and the max number of rows.
+/// The height that a row of the messages' legend takes, and the number of rows for which the
+/// layout leaves room.
 constexpr double kindRowHeight = 15;
 constexpr std::size_t maxKindRows = 5;
 

@@ -591,6 +591,12 @@ private:
         if (groups.empty() && hovered == messages.end()) {
             return;
         }
+        for (const auto& message : messages) {
+            if (!m_options.choices.empty() && message.number == 0) {
+                m_canvas.occupied.push_back(
+                    Rect{message.at.x, message.at.y}.grown(message.radius()));
+            }
+        }
         const auto drawn = drawLabelsOf(groups);
         if (hovered == messages.end() || hovered->style.label.text.empty()) {
             return;
@@ -624,9 +630,16 @@ private:
             const auto centre = places[i].centre();
             const bool isNear =
                 std::hypot(centre.x - ideal.centre.x, centre.y - ideal.centre.y) < farthest;
+            // Among the many dots of manual stepping, a label must stand right beside its own.
+            const auto dot = groups[i].carrier->at;
+            if (!m_options.choices.empty() && !groups[i].isWhole
+                && !(places[i].grown(2 * numberedDotRadius).contains(dot)
+                     && m_canvas.isFree(places[i]))) {
+                continue;
+            }
             const auto place = isNear && m_canvas.tryReserve(places[i])
                 ? places[i]
-                : m_canvas.reserveNear(groups[i].carrier->at, ideal.width, ideal.height,
+                : m_canvas.reserveNear(dot, ideal.width, ideal.height,
                                        groups[i].isWhole ? 3 * farthest : farthest);
             if (place) {
                 drawLabel(groups[i], *place, std::move(texts[i]));

@@ -535,7 +535,12 @@ std::vector<double> scalesFor(const TopologyOptions& options, std::size_t member
         std::min({options.width / (usualStage.width + more),
                   (options.height - options.toolbarHeight) / (usualStage.height + more), maxScale});
     const double maximum = std::floor(room * 10) / 10;
-    return maximum > 1 ? std::vector{maximum, (maximum + 1) / 2, 1.0} : std::vector{1.0};
+    if (maximum > 1) {
+        return {maximum, (maximum + 1) / 2, 1.0};
+    }
+    // A low picture of a few nodes shrinks, instead of losing its shape or its texts.
+    const bool isLow = options.height - options.toolbarHeight < 240 && members <= 7;
+    return isLow ? std::vector{1.0, 0.85, 0.75, 0.65} : std::vector{1.0};
 }
 
 void moveDraggedNodes(TopologyLayout& layout, const TopologyOptions& options)
@@ -602,15 +607,18 @@ UnitLayout layOutInUnits(const ShownCluster& shown, const TopologyOptions& optio
         placed.options = inUnits(options, scale);
         ground = stageAreasOf(cast, placed.options);
         // One more pixel, because positions are rounded.
-        const double apart = (minLinkLength + 1) / scale;
+        const double apart = (minLinkLength + 1) / std::max(1.0, scale);
         const auto inRegions = hasClientsInRegions(about, options)
             ? seatWithClientsInRegions(cast, placed.options)
             : std::nullopt;
         arrangement = inRegions    ? *inRegions
             : cast.members.empty() ? CardArrangement{CardSize::Large}
                                    : seat(cast, ground, placed.options, apart);
-        if (arrangement.size == CardSize::Large
-            && (arrangement.shortestLink >= apart || cast.members.size() > maxRoomyMembers)) {
+        // Shrinking makes no link longer in pixels, and only keeps a ring from becoming a row.
+        const bool isRoomy = scale > 1
+            ? arrangement.shortestLink >= apart || cast.members.size() > maxRoomyMembers
+            : !arrangement.hasDiscs || arrangement.shortestLink >= 56 || scale <= 0.75;
+        if (arrangement.size == CardSize::Large && isRoomy) {
             break;
         }
     }

@@ -52,6 +52,11 @@ std::map<std::pair<NodeId, NodeId>, LinkTraffic> recentTrafficOf(const LinkCanva
     return links;
 }
 
+Stroke trafficStrokeOf(const MessageKind& kind)
+{
+    return {kind.color, 3, Dash::Solid, kind.isReply ? 0.4 : 0.9};
+}
+
 /// Draws dashes that move along one direction of a link. The number of dashes grows with the
 /// logarithm of the number of messages.
 void drawTrafficDashes(LinkCanvas& canvas, const LinkPath& wire, std::pair<NodeId, NodeId> ends,
@@ -74,9 +79,8 @@ void drawTrafficDashes(LinkCanvas& canvas, const LinkPath& wire, std::pair<NodeI
     const auto link = pairOf(ends.first, ends.second);
     for (int dash = 0; dash < dashes; ++dash) {
         const double share = std::fmod(phase + 1.0 * dash / dashes, 1.0);
-        canvas.drawing.add(LineItem{pointAt(share - dashLength / wire.length()),
-                                    pointAt(share),
-                                    {kind.color, 3, Dash::Solid, kind.isReply ? 0.4 : 0.9}},
+        canvas.drawing.add(LineItem{pointAt(share - dashLength / wire.length()), pointAt(share),
+                                    trafficStrokeOf(kind)},
                            isClient(link.first)
                                ? HitTarget{}
                                : HitTarget{HitTarget::Kind::Link, {}, link.first, link.second});
@@ -150,17 +154,20 @@ void drawTraffic(LinkCanvas& canvas, MessageKinds& kinds)
     }
 }
 
-void drawMessageKinds(LinkCanvas& canvas, const MessageKinds& kinds)
+namespace {
+
+/// Draws the legend with at most that many rows. Returns false if no corner has room.
+bool drawKindRows(LinkCanvas& canvas, const MessageKinds& kinds, std::size_t maxRows)
 {
     constexpr double left = 18;
     const auto& options = canvas.context.options;
     auto rows = std::vector<std::pair<std::string, MessageKind>>(kinds.begin(), kinds.end());
     std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.second.isReply; });
-    const bool isCut = rows.size() > maxKindRows;
+    const bool isCut = rows.size() > maxRows;
     if (isCut) {
-        rows[maxKindRows - 1].first = fillPlaceholders(
-            options.vocabulary.more, {std::to_string(rows.size() - maxKindRows + 1)});
-        rows.resize(maxKindRows);
+        rows[maxRows - 1].first =
+            fillPlaceholders(options.vocabulary.more, {std::to_string(rows.size() - maxRows + 1)});
+        rows.resize(maxRows);
     }
     std::vector<TextItem> texts;
     double width = 0;
@@ -180,14 +187,28 @@ void drawMessageKinds(LinkCanvas& canvas, const MessageKinds& kinds)
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const double middle = corner.y + kindRowHeight * (static_cast<double>(i) + 0.5);
             const auto& kind = rows[i].second;
-            if (!isCut || i + 1 < rows.size()) {
+            const bool hasSample = !isCut || i + 1 < rows.size();
+            if (hasSample && options.trafficSpan > Duration{}) {
+                canvas.drawing.add(
+                    LineItem{{corner.x, middle}, {corner.x + 9, middle}, trafficStrokeOf(kind)});
+            } else if (hasSample) {
                 canvas.drawing.add(
                     messageDot({corner.x + 5, middle}, 4.5, kind.color, kind.isReply));
             }
             texts[i].at = {corner.x + 14, middle + 3.9};
             canvas.drawing.add(std::move(texts[i]));
         }
-        return;
+        return true;
+    }
+    return false;
+}
+
+} // namespace
+
+void drawMessageKinds(LinkCanvas& canvas, const MessageKinds& kinds)
+{
+    if (!drawKindRows(canvas, kinds, 2 * maxKindRows)) {
+        drawKindRows(canvas, kinds, maxKindRows);
     }
 }
 

@@ -157,8 +157,22 @@ TEST(ClusterPicture, FiveNodesAreDiscsAlsoInTheLowPanesOfManualStepping)
         run.options.height = height;
         run.options.toolbarHeight = toolbar;
         EXPECT_TRUE(run.layout().hasDiscs) << width;
-        EXPECT_THAT(diagnosticsOf(run.nodes(), SvgMeasure()), IsEmpty()) << width;
+        // F11 enlarges the whole window, so its fonts may be small.
+        EXPECT_THAT(diagnosticsOf(run.nodes(), SvgMeasure()),
+                    testing::Each(testing::EndsWith("pixels high")))
+            << width;
     }
+}
+
+TEST(ClusterPicture, ALowPaneShrinksThePictureAndKeepsItsTexts)
+{
+    RunInPane run("cluster two_phase_commit participants=2\nrun 10ms\n");
+    run.options.width = 260;
+    run.options.height = 170;
+    run.options.toolbarHeight = 0;
+    EXPECT_EQ(run.layout().size, CardSize::Large);
+    EXPECT_LT(run.layout().scale, 1);
+    EXPECT_THAT(allTexts(run.nodes()), Contains("participant").Times(2));
 }
 
 TEST(ClusterPicture, AnElectionTimerIsARingThatRunsDownAroundItsNode)

@@ -184,6 +184,12 @@ TEST_F(ClusterTools, HoveringPreviewsAChoiceAndADoubleClickTakesOnlyThatOne)
     EXPECT_EQ(run().eventCount(), events);
     EXPECT_EQ(placeOfNumber(HitTarget::Kind::Flight, message.number), at);
 
+    // A little behind the dot, the pointer is on the link, and still means the message.
+    const QPointF back = cardOf(run().trace()->about().nameOf(message.choice.from).c_str()) - at;
+    moveMouseTo(at + (back * 20 / std::hypot(back.x(), back.y())).toPoint());
+    settle();
+    EXPECT_EQ(stepper().state().selected(), index);
+
     const auto choices = stepper().state().moment()->choicesMade;
     clickAt(at);
     settle();

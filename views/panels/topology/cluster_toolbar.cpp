@@ -111,7 +111,6 @@ void ClusterToolbar::setTrailingWidget(QWidget* widget)
 {
     m_trailing = widget;
     widget->setParent(this);
-    widget->show();
     arrange();
 }
 
@@ -138,17 +137,22 @@ void ClusterToolbar::arrange()
     constexpr int top = 3;
     const int height = this->height() - top - 1;
     int room = width() - 2 * margin - moreWidth;
+    const auto textWidthOf = [](const QToolButton* button) {
+        return button->fontMetrics().horizontalAdvance(button->text());
+    };
     if (m_trailing != nullptr) {
         const int needed = m_trailing->sizeHint()
                                .expandedTo(m_trailing->minimumSize())
                                .boundedTo(m_trailing->maximumSize())
                                .width();
+        // The first and the last button matter more than the trailing widget.
+        const int essential =
+            textWidthOf(m_buttons.front()) + textWidthOf(m_buttons.back()) + 2 * (gap + minPadding);
+        const bool fits = room - needed - gap >= essential;
         m_trailing->setGeometry(width() - margin - needed, top, needed, height);
-        room -= needed + gap;
+        m_trailing->setVisible(fits);
+        room -= fits ? needed + gap : 0;
     }
-    const auto textWidthOf = [](const QToolButton* button) {
-        return button->fontMetrics().horizontalAdvance(button->text());
-    };
     auto shown = m_buttons;
     for (const auto* button : shown) {
         room -= textWidthOf(button) + gap + minPadding;

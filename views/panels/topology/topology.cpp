@@ -280,7 +280,12 @@ HitTarget Topology::subjectAt(QPointF at) const
         return {};
     }
     if (tool() == FaultTool::None && !showsTraffic()) {
-        return m_drawing->hitTest({at.x(), at.y()}, slack);
+        const auto subject = m_drawing->hitTest({at.x(), at.y()}, slack);
+        // A near miss of a choice's dot must not cut the link below.
+        const auto near = subject.kind == HitTarget::Kind::Link && m_run.stepper().isActive()
+            ? m_foreground.hitTest({at.x(), at.y()}, 3 * slack)
+            : HitTarget{};
+        return near.kind == HitTarget::Kind::Flight ? near : subject;
     }
     // A tool reaches the link below a message, and so does a click while messages rush by. A tool
     // also accepts a less exact click.

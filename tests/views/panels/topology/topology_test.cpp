@@ -195,7 +195,7 @@ TEST_F(ShownTopology, ANarrowToolbarMovesItsLastToolsIntoTheMenu)
     auto* trailing = new QWidget;
     trailing->setFixedWidth(200);
     view->addToToolbar(trailing);
-    view->resize(380, 300);
+    view->resize(400, 300);
     auto& toolbar = view->toolbar();
     EXPECT_TRUE(toolbar.buttonOf(FaultTool::Crash).isVisible());
     ASSERT_FALSE(toolbar.buttonOf(FaultTool::Slow).isVisible());
@@ -207,6 +207,9 @@ TEST_F(ShownTopology, ANarrowToolbarMovesItsLastToolsIntoTheMenu)
     ASSERT_NE(slow, actions.end());
     (*slow)->trigger();
     EXPECT_EQ(toolbar.tool(), FaultTool::Slow);
+    view->resize(330, 300);
+    EXPECT_FALSE(trailing->isVisible());
+    EXPECT_TRUE(toolbar.buttonOf(FaultTool::Partition).isVisible());
 }
 
 TEST_F(ShownTopology, ARefusedCrashKeepsTheTool)

@@ -50,9 +50,10 @@ boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
 } // namespace
 
 std::string episodeText(const explain::episodes::Episode& episode, const trace::RunInfo& about,
-                        explain::incidents::ListedTimes times)
+                        explain::incidents::ListedTimes times,
+                        const explain::episodes::DecisiveSteps& steps)
 {
-    const auto description = explain::episodes::formatEpisode(episode, about, {});
+    const auto description = explain::incidents::listedTextOf(episode, steps, about, {});
     auto when = listedTimeText(episode.listedAt(), about, times);
     when = when.empty() ? fmt::format("#{}", episode.event.value) : when;
     auto text = fmt::format("{:>9}  {}\n", when, describe::printableLine(description.title));

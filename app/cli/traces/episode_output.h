@@ -14,7 +14,8 @@ namespace lightcone::cli {
 /// Formats an episode: its time and title, and below them its lines. The result ends with a
 /// newline.
 std::string episodeText(const explain::episodes::Episode&, const trace::RunInfo&,
-                        explain::incidents::ListedTimes = {});
+                        explain::incidents::ListedTimes = {},
+                        const explain::episodes::DecisiveSteps& = {});
 
 boost::json::object episodeJson(const explain::episodes::Episode&, const trace::RunInfo&);
 boost::json::object currentStateJson(const explain::episodes::EpisodeLog&, const trace::RunInfo&);

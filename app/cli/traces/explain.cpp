@@ -53,7 +53,7 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog,
         print(incident != nullptr
                   ? incidentText(*incident, tableOf(*incident), about, isUnfolded, times)
                   : episodeText(std::get<explain::episodes::Episode>(outline.entries[i]), about,
-                                times),
+                                times, episodeLog.decisions),
               incident != nullptr);
     }
     if (episodeLog.decisions.omitted > 0) {

@@ -121,7 +121,8 @@ std::string incidentText(const explain::incidents::Incident& incident,
                          const trace::RunInfo& about, bool isUnfolded,
                          explain::incidents::ListedTimes times)
 {
-    const auto words = textOf(incident, about, {});
+    const auto words =
+        textOf(incident, about, {}, [&](Instant at) { return listedTimeText(at, about, times); });
     const auto tableWords =
         table ? textOf(incident, *table, about, {}) : explain::incidents::CostTableText{};
     auto text = fmt::format("{:>9}  {}\n", listedTimeText(incident.begins, about, times),

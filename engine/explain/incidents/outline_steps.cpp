@@ -1,6 +1,5 @@
 #include "engine/explain/incidents/outline_steps.h"
 
-#include "engine/explain/episodes/episode_text.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>
@@ -69,6 +68,23 @@ stepsAroundEntries(std::span<const RunOutline::Entry> entries, const episodes::D
         }
     }
     return gaps;
+}
+
+episodes::EpisodeText listedTextOf(const episodes::Episode& episode,
+                                   const episodes::DecisiveSteps& steps,
+                                   const trace::RunInfo& about,
+                                   const render::Vocabulary& vocabulary)
+{
+    auto text = formatEpisode(episode, about, vocabulary);
+    const auto win =
+        episode.kind == EpisodeKind::Start && episode.isWon ? stepInTitleOf(episode) : EventId{};
+    const auto step = std::ranges::find_if(steps.listed, [win](const auto& each) {
+        return each.event == win && each.decision != node::Decision::Loss && each.count == 1;
+    });
+    if (step != steps.listed.end()) {
+        text.title = render::narrationOf(step->sentence, about, vocabulary).title;
+    }
+    return text;
 }
 
 ListedTimes listedTimesOf(std::span<const RunOutline::Entry> entries,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/incidents/incident.h"
 
 #include <span>
@@ -11,6 +12,11 @@ namespace lightcone::explain::incidents {
 /// entry already reports it, as for an election. The results point into `steps`.
 std::vector<std::vector<const episodes::DecisiveStep*>>
 stepsAroundEntries(std::span<const RunOutline::Entry>, const episodes::DecisiveSteps& steps);
+
+/// Formats an episode for that list. The first election takes the title of its step, which also
+/// names the term and the voters.
+episodes::EpisodeText listedTextOf(const episodes::Episode&, const episodes::DecisiveSteps&,
+                                   const trace::RunInfo&, const render::Vocabulary&);
 
 /// Tenths of a second cannot tell apart the decisive steps of a list that ends within the run's
 /// first second, so such a list has milliseconds.

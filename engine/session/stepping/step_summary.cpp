@@ -1,6 +1,7 @@
 #include "engine/session/stepping/step_summary.h"
 
 #include "engine/analysis/rounds/round_messages.h"
+#include "engine/core/ascii.h"
 #include "engine/describe/utf8.h"
 #include "engine/render/algorithm/step_facts.h"
 #include "engine/render/diagram/round_labels.h"
@@ -17,6 +18,31 @@
 
 namespace lightcone::session {
 namespace {
+
+/// Names a fault or a repair of the network or of a node's hardware, with the words of the message
+/// diagram. Returns an empty text for other events.
+std::string titleOfFault(const trace::Trace& trace, EventId id,
+                         const render::Vocabulary& vocabulary)
+{
+    const auto& event = trace[id];
+    // One action can have many events. For example, a partition has an event for each link.
+    const bool followsAct = event.cause && trace[event.cause].kind == trace::Kind::Act
+        && trace[event.cause].at == event.at;
+    const auto act = followsAct ? event.cause : id;
+    std::size_t count = 0;
+    for (auto each = act; each.value <= trace.size() && (each <= id || trace[each].cause == act);
+         ++each.value) {
+        count += trace[each].kind == event.kind ? 1 : 0;
+    }
+    auto title = render::landmarkLabel(trace.about(), event, count, vocabulary);
+    if (!title.empty() && render::isOfOneNode(event)) {
+        return render::displayNameOf(trace.about(), event.node, vocabulary) + " · " + title;
+    }
+    if (!title.empty()) {
+        title.front() = ascii::toUpper(title.front());
+    }
+    return title;
+}
 
 /// Returns the title of an event that is not a node's step.
 std::string titleOfEvent(const trace::Trace& trace, EventId id,
@@ -59,8 +85,9 @@ std::string titleOfEvent(const trace::Trace& trace, EventId id,
     default:
         break;
     }
-    // Use the act's title, because one fault can have many events. For example, a partition has an
-    // event for each link.
+    if (auto fault = titleOfFault(trace, id, vocabulary); !fault.empty()) {
+        return fault;
+    }
     const auto act = event.kind != Kind::Act && event.cause ? event.cause : id;
     const auto line = textOf(trace[act]);
     const auto choice = nameOfChoice(trace, {line}, vocabulary);

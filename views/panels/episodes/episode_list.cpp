@@ -82,18 +82,20 @@ void removeFuture(std::vector<explain::incidents::RunOutline::Entry>& entries, E
 
 void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& entry,
                   const trace::Trace& trace, const render::Vocabulary& vocabulary,
-                  explain::incidents::ListedTimes times)
+                  explain::incidents::ListedTimes times,
+                  const explain::episodes::DecisiveSteps& steps)
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
         auto [title, lines, tone] =
-            explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
+            explain::incidents::listedTextOf(*episode, steps, trace.about(), vocabulary);
         return row.setContent({std::move(title), tone, std::move(lines)},
                               timeOfRow(trace, episode->listedAt(), times));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
     const auto text =
-        explain::incidents::textOf(incident, trace.about(), vocabulary,
-                                   [&](Instant at) { return timeOfRow(trace, at).toStdString(); });
+        explain::incidents::textOf(incident, trace.about(), vocabulary, [&](Instant at) {
+            return timeOfRow(trace, at, times).toStdString();
+        });
     row.setContent(text, q(text.when));
 }
 
@@ -456,7 +458,7 @@ void EpisodeList::refresh()
             addRow();
         }
         if (hasNewTimes || i >= before.size() || before[i] != all[i]) {
-            presentEntry(*m_rows[i], all[i], *trace, vocabulary, times);
+            presentEntry(*m_rows[i], all[i], *trace, vocabulary, times, story->decisions);
         }
     }
     showDecisions(vocabulary, last);

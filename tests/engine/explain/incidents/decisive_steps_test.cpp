@@ -123,6 +123,19 @@ TEST(DecisiveSteps, TheFirstElectionIsListedOnce)
     const ReportedRun run("cluster raft\nrun 1s\n");
     EXPECT_TRUE(std::ranges::contains(run.story.decisions.listed, "leads", &DecisiveStep::name));
     EXPECT_THAT(decisionLinesOf(run, "leads"), testing::IsEmpty());
+    const auto& start = std::get<episodes::Episode>(run.outline.entries.at(0));
+    EXPECT_THAT(listedTextOf(start, run.story.decisions, run.trace().about(), {}).title,
+                HasSubstr("term 1"));
+}
+
+TEST(DecisiveSteps, AFaultsTitleIsNoScenarioLine)
+{
+    for (const auto& [line, part] : {std::pair("cut n1 n3", "n1–n3"), std::pair("isolate n1", "4 "),
+                                     std::pair("rule drop Vote", "Vote")}) {
+        const ReportedRun run(fmt::format("cluster raft\nrun 1ms\n{}\n", line));
+        EXPECT_THAT(session::latestHeadline({run.trace(), nullptr, run.story.last, {}}).title,
+                    AllOf(HasSubstr(part), Not(HasSubstr(line))));
+    }
 }
 
 TEST(DecisiveSteps, AStepThatAnEpisodeReportsIsNotRepeated)

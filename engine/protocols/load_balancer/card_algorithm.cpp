@@ -47,56 +47,41 @@ constexpr node::RuleRow agentRules[] = {
 };
 
 constexpr node::RuleRow balancerRules[] = {
-    decisive(Usual,
-             {"picksAtRandom", "An attempt arrives: pick any usable backend at random.",
-              "Random choice spreads the load without measuring it.", "Mitzenmacher 2001, §1",
-              "{node} picks {1} at random. Backends to choose from: {2}.", "algorithm=random"}),
-    decisive(Usual,
-             {"picksInTurn", "An attempt arrives: pick the next usable backend in turn.",
-              "All backends get the same number of requests, however busy they are.",
-              "Beyer et al. 2016, §20",
-              "{node} picks {1}, which is next in turn. Backends to choose from: {2}.",
-              "algorithm=roundRobin"}),
-    decisive(Usual,
-             {"picksByWeight", "An attempt arrives: pick a usable backend at random, by weight.",
-              "A stronger backend gets a larger share.", "Common practice",
-              "{node} picks {1} at random, by weight. Backends to choose from: {2}.",
-              "algorithm=weightedRandom"}),
-    decisive(
-        Usual,
-        {"picksSmoothly", "An attempt arrives: pick the backend furthest behind its share.",
-         "Shares follow the weights, without bursts on one backend.", "nginx",
-         "{node} picks {1}, which has the most credit by weight. Backends to choose from: {2}.",
-         "algorithm=smoothWeighted"}),
-    decisive(
-        Usual,
-        {"picksLeastLoaded", "An attempt arrives: pick the usable backend with the least load.",
-         "A slow backend piles up requests, and so gets fewer.", "Beyer et al. 2016, §20",
-         "{node} picks {1}, because no backend appears less loaded. Backends to choose from: {2}.",
-         "algorithm=leastConnections"}),
-    decisive(Usual,
-             {"picksBetterOfTwo",
-              "An attempt arrives: sample two backends, and pick the less loaded.",
-              "Queues stay short, and balancers do not all rush to one backend.",
-              "Mitzenmacher 2001, §1",
-              "{node} picks {1}, the least loaded of the sampled backends. Backends to sample "
-              "from: {2}.",
-              "algorithm=twoChoices"}),
-    decisive(Usual,
-             {"picksOnRing",
-              "An attempt arrives: follow the ring from its key to a non-full backend.",
-              "A key keeps its backend, unless that backend has far more than its share.",
-              "Mirrokni et al. 2018",
-              "{node} picks {1}, the first backend with spare capacity after the key {message.key} "
-              "on the ring. Backends to choose from: {2}.",
-              "algorithm=boundedHash"}),
-    decisive(Usual,
-             {"picksFromTable", "An attempt arrives: look up its key in the Maglev table.",
-              "Balancers agree on a key's backend without coordination.",
-              "Eisenbud et al. 2016, §3.4",
-              "{node} picks {1}, which the lookup table selects for the key {message.key}. "
-              "Backends to choose from: {2}.",
-              "algorithm=maglev"}),
+    {"picksAtRandom", "An attempt arrives: pick any usable backend at random.",
+     "Random choice spreads the load without measuring it.", "Mitzenmacher 2001, §1",
+     "{node} picks {1} at random. Backends to choose from: {2}.", "algorithm=random"},
+    {"picksInTurn", "An attempt arrives: pick the next usable backend in turn.",
+     "All backends get the same number of requests, however busy they are.",
+     "Beyer et al. 2016, §20",
+     "{node} picks {1}, which is next in turn. Backends to choose from: {2}.",
+     "algorithm=roundRobin"},
+    {"picksByWeight", "An attempt arrives: pick a usable backend at random, by weight.",
+     "A stronger backend gets a larger share.", "Common practice",
+     "{node} picks {1} at random, by weight. Backends to choose from: {2}.",
+     "algorithm=weightedRandom"},
+    {"picksSmoothly", "An attempt arrives: pick the backend furthest behind its share.",
+     "Shares follow the weights, without bursts on one backend.", "nginx",
+     "{node} picks {1}, which has the most credit by weight. Backends to choose from: {2}.",
+     "algorithm=smoothWeighted"},
+    {"picksLeastLoaded", "An attempt arrives: pick the usable backend with the least load.",
+     "A slow backend piles up requests, and so gets fewer.", "Beyer et al. 2016, §20",
+     "{node} picks {1}, because no backend appears less loaded. Backends to choose from: {2}.",
+     "algorithm=leastConnections"},
+    {"picksBetterOfTwo", "An attempt arrives: sample two backends, and pick the less loaded.",
+     "Queues stay short, and balancers do not all rush to one backend.", "Mitzenmacher 2001, §1",
+     "{node} picks {1}, the least loaded of the sampled backends. Backends to sample from: {2}.",
+     "algorithm=twoChoices"},
+    {"picksOnRing", "An attempt arrives: follow the ring from its key to a non-full backend.",
+     "A key keeps its backend, unless that backend has far more than its share.",
+     "Mirrokni et al. 2018",
+     "{node} picks {1}, the first backend with spare capacity after the key {message.key} on the "
+     "ring. Backends to choose from: {2}.",
+     "algorithm=boundedHash"},
+    {"picksFromTable", "An attempt arrives: look up its key in the Maglev table.",
+     "Balancers agree on a key's backend without coordination.", "Eisenbud et al. 2016, §3.4",
+     "{node} picks {1}, which the lookup table selects for the key {message.key}. Backends to "
+     "choose from: {2}.",
+     "algorithm=maglev"},
     {"prefersNear", "Before picking: keep only the nearest region with spare capacity.",
      "Distance adds latency, but less than an overloaded region does.", "Common practice",
      "{node} chooses within the region of {1}. No usable region nearer to {from} has spare "
@@ -114,8 +99,8 @@ constexpr node::RuleRow balancerRules[] = {
     {"relays", "The backend responds: pass the result to the agent.",
      "Only the agent decides on retries, so they do not multiply.", "Common practice",
      "{?message.outcome=served}{node} forwards the response from {from} to {1}. | "
-     "{?message.outcome=overloaded}{node} tells {1} that the queue of {from} is full. | "
-     "{node} tells {1} that the attempt has failed at {from}."},
+     "{?message.outcome=overloaded}{node} tells {1} that the queue of {from} is full. | {node} "
+     "tells {1} that the attempt has failed at {from}."},
     {"timesOutBackend", "The backend times out: report a failure.",
      "The agent then still has time for another backend.", "Common practice",
      "{node} gives up on {1}, which has not responded within {parameters.upstreamTimeout}. It "
@@ -134,22 +119,21 @@ constexpr node::RuleRow healthRules[] = {
     decisive(Unusual,
              {"takesForDown", "Several health checks fail in a row: mark the backend down.",
               "A single miss may be a lost message.", "HAProxy",
-              "{?2=1}{node} marks {1} as down, because a health check has failed. | "
-              "{node} marks {1} as down, because {2} health checks in a row have failed.",
+              "{?2=1}{node} marks {1} as down, because a health check has failed. | {node} marks "
+              "{1} as down, because {2} health checks in a row have failed.",
               "unhealthyAfter"}),
     decisive(Unusual,
              {"takesForUp", "Enough health checks pass again: mark the backend up.",
               "A flapping backend should stay out of rotation.", "HAProxy",
-              "{?2=1}{node} marks {1} as up again, because a health check has passed. | "
-              "{node} marks {1} as up again, because {2} health checks in a row have passed.",
+              "{?2=1}{node} marks {1} as up again, because a health check has passed. | {node} "
+              "marks {1} as up again, because {2} health checks in a row have passed.",
               "unhealthyAfter"}),
     decisive(Unusual,
              {"ejects", "Several requests fail in a row: eject the backend for a while.",
               "Real requests show faults that a health check misses.", "Envoy",
               "{?2=1}{node} ejects {1}, because a request has failed there. The ejection lasts {3} "
-              "× {parameters.ejectFor}. | "
-              "{node} ejects {1}, because {2} requests in a row have failed there. The ejection "
-              "lasts {3} × {parameters.ejectFor}.",
+              "× {parameters.ejectFor}. | {node} ejects {1}, because {2} requests in a row have "
+              "failed there. The ejection lasts {3} × {parameters.ejectFor}.",
               "ejectAfter", "shallowHealthChecks"}),
     decisive(Unusual,
              {"readmits", "An ejection expires: readmit the backend.",

@@ -33,6 +33,8 @@ std::vector<node::WordsCard> milestoneRows()
         {"forwards", "", "forwards to {2}"},
         {"adopts", "", "owns shard {message.shard}", Voice::Consent},
         {"retires", "", "releases shard {1}"},
+        {"reportsChange", "", "{?message=Release}acknowledges"},
+        {"answersClient", "", "responds"},
         {"cancelsMove", "", "keeps shard {message.shard}"},
         {"grantsLost", "", "gives shard {1} to {3}", Voice::Refusal},
         {"takesOver", "", "takes over shard {message.shard}", Voice::Refusal},

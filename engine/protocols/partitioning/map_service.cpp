@@ -236,7 +236,7 @@ void MapService::commitHandOver(Epoch number, std::uint64_t keys, Out& out)
     const bool isNews =
         found != m_directory.changes.end() && found->second.step == ChangeStep::Working;
     if (!isNews) {
-        out.ignoresBecause("it knows already");
+        out.ignoresBecause("the map already shows this move");
         return;
     }
     const auto change = found->second;

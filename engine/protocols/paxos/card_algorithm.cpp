@@ -294,7 +294,9 @@ constexpr node::RuleRow snapshotRules[] = {
 constexpr node::RuleRow rescueRules[] = {
     {"starts", "A node starts: read its ballot and its accepted values.",
      "Promises survive a crash, but the role does not.", "Lamport 2001, §2.5",
-     "{node} loads its state from disk. The highest stored ballot is {1}."},
+     "{?parameters.mode=single}{node} restarts, and finds ballot {1} and the value {after.log.0} "
+     "on its disk. | {?1}{node} restarts, and finds ballot {1} on its disk. | {node} starts, and "
+     "finds no ballot on its disk."},
     {"forgetsLostVote", "An acceptor's disk was replaced: stop counting its response.",
      "The new disk has no record of earlier promises.", "Lightcone's addition",
      "{node} no longer counts the response of {1}, because that node has lost its disk.", "",

@@ -9,6 +9,7 @@ std::vector<node::WordsCard> milestoneCards()
     return {
         {"proposesFound", "", "adopts {write.entries}"},
         {"proposesFound", "", "adopts a value"},
+        {"proposesOwn", "", "{?after.votes}proposes and accepts {write.entries}"},
         {"proposesOwn", "", "proposes {write.entries}"},
         {"proposesOwn", "", "proposes its value"},
         {"prepares", "", "prepares {1}"},

@@ -370,7 +370,9 @@ constexpr node::RuleRow rescueRules[] = {
      "a term and a command. Volatile state, which a crash erases: role, votes, commitIndex and "
      "lastApplied (0 without a snapshot), and a leader's nextIndex and matchIndex.",
      "Ongaro 2014, figure 3.1",
-     "{node} starts in term {1}. Its log ends at {2}, and it knows no leader yet."},
+     "{?3}{node} restarts in term {1}, with {after.log[2]} as its last entry {2}. It knows no "
+     "leader yet. | {?3}{node} restarts in term {1}. Its log ends at {2}, and it knows no leader "
+     "yet. | {node} starts in term {1}. Its log ends at {2}, and it knows no leader yet."},
     {"forgetsLostVote", "A voter's disk was replaced: stop counting its vote.",
      "The new disk has no record of earlier promises.", "Lightcone's addition",
      "{node} no longer counts the vote of {1}, because that node has lost its disk.", "",

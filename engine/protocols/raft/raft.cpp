@@ -50,7 +50,7 @@ void Raft::onStart(const Moment& moment, const Durable& disk, Out& out)
         m_heardLeaderAt = moment.now;
     }
     m_role = idleRole(); // Rule: starts
-    out.applies("starts", m_term, lastIndex());
+    out.applies("starts", m_term, lastIndex(), !firstBoot);
     markStart(out);
     resetElectionTimer(moment, out);
 }

@@ -159,8 +159,12 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
         return;
     }
     const auto found = m_progress.find(from);
-    if (message.term < m_term || !isLeader()) {
-        out.ignoresBecause("it no longer leads term {}", message.term);
+    if (message.term < m_term) {
+        out.ignoresBecause("term {} is over", message.term);
+        return;
+    }
+    if (!isLeader()) {
+        out.ignoresBecause("it is no longer the leader");
         return;
     }
     if (from == self()) {

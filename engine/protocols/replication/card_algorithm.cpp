@@ -342,13 +342,15 @@ constexpr node::RuleRow replicaRules[] = {
 };
 
 constexpr node::RuleRow repairRules[] = {
-    {"repairsOnRead", "A read finds a stale replica: send it the newest versions.",
-     "Keys that are read are repaired first.", "DeCandia et al. 2007, §5",
-     "{?1=[node]}{node} repairs its own copy, because the read has found a newer version. | "
-     "{node} repairs {1} with {sent.key}={sent.versions}, because its response to a read was "
-     "stale. | "
-     "{node} repairs the copy on {1}, because its response to a read was stale.",
-     "readRepair"},
+    decisive(
+        Usual,
+        {"repairsOnRead", "A read finds a stale replica: send it the newest versions.",
+         "Keys that are read are repaired first.", "DeCandia et al. 2007, §5",
+         "{?1=[node]}{node} repairs its own copy, because the read has found a newer version. | "
+         "{node} repairs {1} with {sent.key}={sent.versions}, because its response to a read was "
+         "stale. | "
+         "{node} repairs the copy on {1}, because its response to a read was stale.",
+         "readRepair"}),
     routine({"handsOff", "Hints are stored: periodically offer them to their replicas.",
              "Reads look for a key on its own replicas.", "DeCandia et al. 2007, §4.6",
              "{node} offers hints to their replicas. Keys with hints: {1}.", "sloppy"}),

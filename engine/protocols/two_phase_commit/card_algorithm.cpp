@@ -348,9 +348,13 @@ constexpr node::RuleRow lossRules[] = {
      "{node} repeats its response for transaction {1}. The message from {from} is a duplicate."},
     {"acceptsLateDecision", "A decision for an inactive transaction: acknowledge it if required.",
      "Otherwise the coordinator could never forget the transaction.", "Mohan et al. 1986, §2",
-     "{?2}{node} receives the commit of transaction {1}, which is not active here. The data is "
-     "unchanged. | {node} receives the abort of transaction {1}, which is not active here. The "
-     "data is unchanged."},
+     "{?2}{?before.outcomes[1]=committed}{?sent.transaction}{node} has already committed "
+     "transaction {1}, and acknowledges again. | {?2}{?before.outcomes[1]=committed}{node} has "
+     "already committed transaction {1}, so nothing changes. | "
+     "{?!2}{?before.outcomes[1]=aborted}{node} has already aborted transaction {1}, so nothing "
+     "changes. | {?2}{node} receives the commit of transaction {1}, which is not active here. The "
+     "data is unchanged. | {node} receives the abort of transaction {1}, which is not active here. "
+     "The data is unchanged."},
     {"refusesWithoutPart", "The local part is aborted or missing: refuse work, and vote no.",
      "A participant cannot promise changes that it does not have.", "Common practice",
      "{node} refuses transaction {1}, because it holds no finished part of it."},

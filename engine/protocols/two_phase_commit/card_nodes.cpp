@@ -7,15 +7,24 @@ std::vector<node::WordsCard> milestoneCards()
 {
     using node::Voice;
     std::vector<node::WordsCard> cards{
-        {"votesYes", "", "T{1}: in doubt"},
-        {"votesYesUnsafely", "", "T{1}: in doubt"},
+        {"sendsWork", "", "sends work to {2}"},
+        {"works", "", "{?message.operations.size!=1}does {message.operations.size} operations"},
+        {"works", "", "writes {message.operations.0.key}={message.operations.0.value}"},
+        {"works", "",
+         "{?message.operations.0=Take}takes {message.operations.0.amount} from "
+         "{message.operations.0.key}"},
+        {"works", "", "adds {message.operations.0.amount} to {message.operations.0.key}"},
+        {"works", "", "reads {message.operations.0.key}"},
+        {"asksForVotes", "", "asks for votes"},
+        {"votesYes", "", "T{1}: yes, in doubt"},
+        {"votesYesUnsafely", "", "T{1}: yes, in doubt"},
         {"votesReadOnly", "", "T{1}: read-only"},
         {"votesNo", "", "T{1}: no", Voice::Refusal},
         {"asksInDoubt", "", "in doubt: asks {2}"},
         {"tellsDecision", "", "{?2}says commit", Voice::Consent},
         {"tellsDecision", "", "says abort", Voice::Refusal},
-        {"acceptsLateDecision", "", "{?2}already committed"},
-        {"acceptsLateDecision", "", "already aborted"},
+        {"acceptsLateDecision", "", "{?2}{?before.outcomes[1]=committed}already committed"},
+        {"acceptsLateDecision", "", "{?!2}{?before.outcomes[1]=aborted}already aborted"},
         {"preCommits", "", "T{1}: pre-commit"},
         {"spreadsPreCommit", "", "T{1}: pre-commit"},
         {"becomesCommittable", "", "pre-committed"},

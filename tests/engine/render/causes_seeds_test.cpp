@@ -233,8 +233,8 @@ TEST(LaneMarks, ShowDecisionsAndSagaSteps)
 {
     EXPECT_THAT(laneMarksIn("cluster two_phase_commit\nrun 5ms\n"
                             "request transact [write a 1, write b 1]\nrun 100ms\n"),
-                testing::IsSupersetOf(
-                    {"p1 T1: in doubt", "p2 T1: in doubt", "tm1 T1: commit", "p1 T1: commit"}));
+                testing::IsSupersetOf({"p1 T1: yes, in doubt", "p2 T1: yes, in doubt",
+                                       "tm1 T1: commit", "p1 T1: commit"}));
     EXPECT_THAT(laneMarksIn("cluster saga\nrequest start trip {price=9000}\nrun 100ms\n"),
                 testing::IsSupersetOf(
                     {"flights seat done", "cards pay declined", "flights seat compensated"}));

@@ -92,11 +92,12 @@ INSTANTIATE_TEST_SUITE_P(
             "n1\n"
             "until replied within 1s\nrun 5ms\n",
             {"Prepare 1", "promises 1", "Accept 1: green", "accepts 1: green", "learns green"}},
-        TextbookCase{"commit",
-                     "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
-                     "b=100\"\nrun 1ms\n"
-                     "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
-                     {"add 10 to b", "Prepare T1", "p1 and p2 agree", "T1: in doubt", "Commit T1"}},
+        TextbookCase{
+            "commit",
+            "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
+            "b=100\"\nrun 1ms\n"
+            "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
+            {"adds 10 to b", "Prepare T1", "p1 and p2 agree", "T1: yes, in doubt", "Commit T1"}},
         TextbookCase{"compensation",
                      "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
                      "within 1s\nrun 2ms\n",

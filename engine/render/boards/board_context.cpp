@@ -2,6 +2,7 @@
 
 #include "engine/analysis/requests/requests.h"
 #include "engine/describe/generated_keys.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/render/drawing/absence.h"
 #include "engine/render/topology/topology_fold.h"
 #include "engine/trace/capabilities.h"
@@ -25,6 +26,16 @@ constexpr double captionHeight = 26;
 constexpr double minPitch = 17;
 constexpr double maxFreePitch = 60;
 constexpr double roleSpace = 70;
+
+bool hasLessonTexts(std::string_view scenario)
+{
+    while (!scenario.empty()) {
+        if (faults::actions::splitVerb(trace::takeUpTo(scenario, "\n")).word == "say") {
+            return true;
+        }
+    }
+    return false;
+}
 
 /// Returns the nodes whose logs are far shorter than the longest log. A small lag is ignored,
 /// because under load all logs differ by a few entries.
@@ -63,6 +74,7 @@ BoardContext::BoardContext(const trace::RunInfo& theAbout, const trace::ClusterS
     , staging(stagingOf(theOptions.vocabulary))
     , body{boardMargin, titleHeight, options.width - 2 * boardMargin,
            options.height - titleHeight - captionHeight}
+    , m_isInLesson(vocabulary.staging != nullptr || hasLessonTexts(about.scenario))
 {
 }
 

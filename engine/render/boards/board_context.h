@@ -169,7 +169,7 @@ private:
         return options.perspective && !options.perspective->contains(*trace, id);
     }
 
-    bool m_isInLesson = vocabulary.staging != nullptr || about.scenario.contains("\nsay ");
+    bool m_isInLesson;
     std::vector<Rect> m_captions{};
 };
 

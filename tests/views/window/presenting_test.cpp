@@ -157,6 +157,13 @@ TEST_F(Presenting, APuzzleHasItsTextBesideTheClusterAndTheWholeWidthForItsDiagra
     const auto text = placeOf(child<pages::lesson::LessonColumn>());
     EXPECT_FALSE(text.isEmpty());
     EXPECT_LT(text.right(), placeOf(child<panels::topology::Topology>()).left());
+    for (const auto* label : child<pages::lesson::LessonColumn>().findChildren<QLabel*>()) {
+        if (label->property("kind") == "lessonText") {
+            EXPECT_TRUE(waitUntil([&] {
+                return label->visibleRegion().boundingRect() == label->rect();
+            })) << "the goal is in view";
+        }
+    }
     const auto events = run().eventCount();
     press(Qt::Key_Right);
     EXPECT_GT(run().eventCount(), events);

@@ -222,14 +222,15 @@ void LessonColumn::setCompact(bool compact)
     }
     m_heading->setVisible(!compact);
     m_smallButtons->setVisible(!compact);
-    layout()->setContentsMargins(compact ? QMargins(Space::wide, Space::small, 0, Space::small)
+    layout()->setContentsMargins(compact ? QMargins(Space::small, Space::small, 0, Space::small)
                                          : usualMargins);
     for (auto* rows : {layout(), m_scroll->widget()->layout()}) {
         rows->setSpacing(compact ? Space::tight : Space::medium);
     }
     chooseTypeSize();
+    refresh();
     m_scrolls = true;
-    arrange();
+    QMetaObject::invokeMethod(this, &LessonColumn::arrange, Qt::QueuedConnection);
 }
 
 void LessonColumn::chooseTypeSize()
@@ -385,7 +386,9 @@ void LessonColumn::refreshButtons()
 
 void LessonColumn::showPage(const PageContent& page)
 {
-    showIfAny(*m_earlier, page.earlier);
+    // A compact column begins with the goal.
+    const auto earlier = m_isCompact && !page.text.isEmpty() ? QString() : page.earlier;
+    showIfAny(*m_earlier, earlier);
     setStyleProperty(*m_userAnswer, "kind", QString::fromLatin1(page.userAnswerKind));
     showIfAny(*m_userAnswer, page.userAnswer);
     // The status text of a task changes its height with each click. Place it below the request
@@ -397,7 +400,7 @@ void LessonColumn::showPage(const PageContent& page)
         column.insertWidget(column.indexOf(above) + 1, m_userAnswer);
     }
     showIfAny(*m_correctAnswer, page.correctAnswer);
-    m_rule->setVisible(!page.earlier.isEmpty());
+    m_rule->setVisible(!earlier.isEmpty());
     setStyleProperty(*m_text, "past", page.past);
     showIfAny(*m_text, emphasised(page.text));
     m_choices->show(page.choices);

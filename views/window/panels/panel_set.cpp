@@ -141,6 +141,7 @@ void PanelSet::buildControls()
 
     auto* clients = new ClientControls(m_shared, m_actions, window);
     m_topology->addToToolbar(clients);
+    connect(m_lesson, &LessonStage::narratingChanged, clients, &ClientControls::setLesson);
     connect(clients, &ClientControls::requestSent, m_status, &RunStatus::trackRequest);
     connect(m_requestField, &RequestField::requestSent, m_status, &RunStatus::trackRequest);
 

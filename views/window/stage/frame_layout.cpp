@@ -30,7 +30,7 @@ int thousandthsOf(int thousandths, int whole)
 int usualColumnWidth(const FrameParts& parts, int width)
 {
     if (parts.mode == FrameMode::PresentedStepping) {
-        return thousandthsOf(230, width);
+        return thousandthsOf(240, width);
     }
     return parts.hasWideColumn ? std::clamp(330 + (width - 1280) * 90 / 640, 300, 560)
                                : std::clamp(284 + (width - 1366) * 136 / 554, 270, 560);
@@ -39,17 +39,17 @@ int usualColumnWidth(const FrameParts& parts, int width)
 int usualAsideWidth(const FrameParts& parts, int width)
 {
     if (parts.mode == FrameMode::PresentedStepping) {
-        return thousandthsOf(parts.hasColumn ? 360 : 420, width);
+        return thousandthsOf(parts.hasColumn ? 340 : 420, width);
     }
     return std::clamp(width * 22 / 100, 310, 380);
 }
 
-int usualUpperHeight(FrameMode mode, int height)
+int usualUpperHeight(const FrameParts& parts, int height)
 {
     // The cluster's card of 400 pixels with its gaps, and the least that shows five lanes.
     constexpr int fullCluster = 420;
     constexpr int fiveLanes = 190;
-    switch (mode) {
+    switch (parts.mode) {
     case FrameMode::Playing:
         return std::max(thousandthsOf(600, height), std::min(fullCluster, height - fiveLanes));
     case FrameMode::Stepping:
@@ -63,7 +63,7 @@ int usualUpperHeight(FrameMode mode, int height)
     case FrameMode::PresentedStepping:
         break;
     }
-    return height / 2;
+    return (height + parts.footerHeight) / 2; // a lesson's gauges shorten only the diagram
 }
 
 /// Divides FrameLayout::rows among the upper, the lower and the side pane.
@@ -76,7 +76,7 @@ void layOutRows(FrameLayout& layout, const FrameParts& parts, const Dividers& di
     int upper = hasUpperRow ? rows.height() : 0;
     if (hasUpperRow && hasLowerRow) {
         upper = limitedPart(dividers.upper > 0 ? thousandthsOf(dividers.upper, rows.height())
-                                               : usualUpperHeight(parts.mode, rows.height()),
+                                               : usualUpperHeight(parts, rows.height()),
                             rows.height(), lowestPane);
     }
     layout.upper = {rows.topLeft(), QSize(rows.width(), upper)};
@@ -125,7 +125,8 @@ FrameLayout layOutFrame(QSize size, const FrameParts& parts, const Dividers& div
     if (isFullWidth) {
         const auto row = layout.upper;
         aside = parts.hasUpper ? aside : width - column;
-        layout.column = {0, row.top() + paneGap, column, row.height() - 2 * paneGap};
+        layout.column = {paneGap, row.top() + paneGap, std::max(column - paneGap, 0),
+                         row.height() - 2 * paneGap};
         layout.upper = row.adjusted(column, 0, -aside, 0);
         layout.aside = {width - aside, row.top(), aside - paneGap, row.height()};
     } else {

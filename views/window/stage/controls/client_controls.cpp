@@ -61,6 +61,12 @@ ClientControls::ClientControls(const WindowContext& shared, const ActionRegistry
     refresh();
 }
 
+void ClientControls::setLesson(bool lesson)
+{
+    m_request->setVisible(!lesson);
+    m_traffic->setVisible(!lesson);
+}
+
 void ClientControls::fillRequests()
 {
     auto& menu = *m_request->menu();

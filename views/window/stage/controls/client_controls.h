@@ -21,6 +21,9 @@ class ClientControls final : public QWidget
 public:
     ClientControls(const WindowContext& shared, const ActionRegistry& actions, QWidget* parent);
 
+    /// A lesson offers its own requests, so the buttons leave their space to the tools.
+    void setLesson(bool lesson);
+
 signals:
     void requestSent(const QString& request);
 

@@ -7,13 +7,17 @@
 namespace lightcone::render {
 namespace {
 
-/// The cost of dividing some steps into rows. A later member decides only among equal earlier ones.
+// A cut arrow is worse than a cut round, and either is worse than a further row. An overlong row
+// shrinks the figure's texts a little.
+constexpr std::size_t costOfCutArrow = 8;
+constexpr std::size_t costOfCutRounds = 7;
+constexpr std::size_t costOfRow = 6;
+constexpr std::size_t costOfOverlongRow = 2;
+
+/// The cost of dividing some steps into rows. Unevenness decides only among equal sums.
 struct DivisionCost
 {
-    /// A row costs 3 and a cut arrow 2, so a figure takes a further row to keep two arrows whole.
-    /// An overlong row costs 1 more, because it shrinks the figure's texts.
-    std::size_t rowsAndArrows = 0;
-    std::size_t cutRounds = 0;
+    std::size_t sum = 0;
     double unevenness = 0; ///< the sum of the squares of the rows' unused widths
 
     friend auto operator<=>(const DivisionCost&, const DivisionCost&) = default;
@@ -29,8 +33,11 @@ std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate> steps, 
     best.front().emplace();
     for (std::size_t begin = 0; begin < steps.size(); ++begin) {
         auto cost = best[begin]->first;
-        cost.rowsAndArrows += 3 + (begin > 0 ? 2 * steps[begin].cutArrows : 0);
-        cost.cutRounds += begin > 0 ? steps[begin].cutRounds : 0;
+        cost.sum += costOfRow;
+        if (begin > 0) {
+            cost.sum += costOfCutArrow * steps[begin].cutArrows
+                + (steps[begin].cutRounds > 0 ? costOfCutRounds : 0);
+        }
         double width = 0;
         for (auto end = begin + 1; end <= steps.size(); ++end) {
             width = std::max(width, steps[end - 1].right - steps[begin].left);
@@ -38,7 +45,7 @@ std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate> steps, 
                 break;
             }
             auto total = cost;
-            total.rowsAndArrows += width > maxWidth ? 1 : 0;
+            total.sum += width > maxWidth ? costOfOverlongRow : 0;
             total.unevenness += (maxWidth - width) * (maxWidth - width);
             if (!best[end] || total < best[end]->first) {
                 best[end] = {total, begin};

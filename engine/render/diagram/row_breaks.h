@@ -16,9 +16,9 @@ struct BreakCandidate
     std::size_t cutRounds = 0;
 };
 
-/// Returns the steps that begin the second and later rows. No other division into as many rows of
-/// at most `maxWidth` cuts fewer arrows. A row is up to `overlongWidth` wide if that saves a row or
-/// keeps an arrow whole. A step that is wider still gets a row of its own.
+/// Returns the steps that begin the second and later rows of at most `maxWidth`. The breaks cut as
+/// few arrows as possible, and then as few rounds, also if that takes more rows. A row is up to
+/// `overlongWidth` wide if that saves a row or a cut. A step that is wider still gets its own row.
 std::vector<std::size_t> chooseRowBreaks(std::span<const BreakCandidate>, double maxWidth,
                                          double overlongWidth);
 

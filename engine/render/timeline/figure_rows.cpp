@@ -139,9 +139,8 @@ private:
         const auto changes = changesOf(lane);
         const auto next = std::ranges::lower_bound(changes, event, {}, &LaneChange::event);
         auto current = next == changes.begin() ? next : std::prev(next);
-        const auto& trace = m_index.trace();
-        while (changes.end() - current > 1 && current->life == Life::NotStarted
-               && trace[current[1].event].at == trace[EventId(1)].at) {
+        // A start records that the node is up, and then its role.
+        while (changes.end() - current > 1 && current[1].event == current->event) {
             ++current;
         }
         return {current, changes.end()};

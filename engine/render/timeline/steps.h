@@ -58,7 +58,7 @@ struct StepFigure
     EventId first{}; ///< none: after the messages with which the nodes start up
     EventId last{};
     double width = 1150; ///< the rows are at most about this wide
-    std::size_t maxRows = 8;
+    std::size_t maxRows = 10;
     std::size_t maxEvents = 1'500; ///< not counting those that are folded
 };
 

@@ -43,8 +43,7 @@ TEST(RowBreaks, NoDivisionIntoAsFewRowsCutsFewerArrows)
         Dice dice(seed);
         std::vector<BreakCandidate> steps;
         for (double x = 0; steps.size() < count; x += static_cast<double>(10 + dice.below(150))) {
-            steps.push_back(
-                {x, x + static_cast<double>(6 + dice.below(200)), dice.below(5), dice.below(2)});
+            steps.push_back({x, x + static_cast<double>(6 + dice.below(200)), dice.below(5)});
         }
         unsigned chosen = 0;
         for (const auto step : chooseRowBreaks(steps, maxWidth, maxWidth)) {
@@ -54,10 +53,11 @@ TEST(RowBreaks, NoDivisionIntoAsFewRowsCutsFewerArrows)
         ASSERT_TRUE(cuts) << seed;
         for (unsigned other = 0; other < 1U << count; other += 2) {
             if (std::popcount(other) <= std::popcount(chosen)) {
-                const auto rowsSaved =
-                    static_cast<std::size_t>(std::popcount(chosen) - std::popcount(other));
+                const std::size_t hasFewerRows =
+                    std::popcount(other) < std::popcount(chosen) ? 1 : 0;
                 // A division with fewer rows may lose only because it cuts more arrows.
-                ASSERT_GE(cutsOf(steps, other, maxWidth).value_or(100), *cuts + rowsSaved) << seed;
+                ASSERT_GE(cutsOf(steps, other, maxWidth).value_or(100), *cuts + hasFewerRows)
+                    << seed;
             }
         }
     }
@@ -69,6 +69,14 @@ TEST(RowBreaks, ARowIsOverlongOnlyToKeepAnArrowWhole)
     EXPECT_THAT(chooseRowBreaks(steps, 400, 440), testing::ElementsAre(3));
     steps[2].cutArrows = 0;
     EXPECT_THAT(chooseRowBreaks(steps, 400, 440), testing::ElementsAre(2));
+}
+
+TEST(RowBreaks, AFurtherRowKeepsARoundWhole)
+{
+    // The third and the fourth step are inside a round, which begins with the second.
+    const std::vector<BreakCandidate> steps{
+        {0, 200}, {200, 300, 1}, {300, 390, 1, 1}, {390, 500, 1, 1}, {500, 700}};
+    EXPECT_THAT(chooseRowBreaks(steps, 400, 400), testing::ElementsAre(1, 4));
 }
 
 struct LaidOutFigure

@@ -218,7 +218,7 @@ TEST(DiagramOfARun, ALongFigureWrapsAndALongRunTakesTheTimeAxis)
     const FreeRun many(
         "cluster raft nodes=3 seed=1\nrun 500ms\nload rate=10/s mix=\"put:1\"\nrun 6s\n");
     EXPECT_EQ(rowsOf(figureOfRun(many)), 1);
-    EXPECT_GT(rowsOf(figureOfRun(many, FigureAxis::Steps)), 8);
+    EXPECT_GT(rowsOf(figureOfRun(many, FigureAxis::Steps)), 10);
 }
 
 TEST(DiagramOfARun, TheTimeAxisHasTheSameRoundsAndBoxesWhereTheyFit)

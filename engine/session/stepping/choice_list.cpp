@@ -212,23 +212,10 @@ private:
         return entry;
     }
 
-    /// Returns the title of a round. If another node's round has the same title and number, as with
-    /// two candidates, the title also names the round's node.
     [[nodiscard]] std::string titleOfRound(std::size_t index) const
     {
-        const auto titleAt = [this](std::size_t each) {
-            return render::roundTitleOf(m_trace, m_rounds.rounds()[each],
-                                        m_rounds.firstRequestOf(each), m_vocabulary);
-        };
-        const auto& rounds = m_rounds.rounds();
-        const auto title = titleAt(index);
-        for (std::size_t other = 0; other < rounds.size() && !title.empty(); ++other) {
-            if (rounds[other].node != rounds[index].node
-                && rounds[other].number == rounds[index].number && titleAt(other) == title) {
-                return title + " · " + nameOf(rounds[index].node);
-            }
-        }
-        return title;
+        return render::roundTitleOf(m_trace, m_rounds.rounds()[index],
+                                    m_rounds.firstRequestOf(index), m_vocabulary);
     }
 
     [[nodiscard]] std::string titleOf(const GroupKey& key, const ChoiceEntry& first) const
@@ -273,9 +260,7 @@ private:
                 entry.detail.clear();
             } else if (group.hasTimers() && !entry.choice.name.empty()) {
                 entry.detail = m_vocabulary.displayName(entry.choice.name);
-            } else if (group.kind == Kind::Messages
-                       && (group.title == entry.label
-                           || group.title.starts_with(entry.label + " · "))) {
+            } else if (group.kind == Kind::Messages && group.title.ends_with(entry.label)) {
                 entry.detail.clear();
             }
         }

@@ -133,7 +133,7 @@ RenderRequest DiagramContent::renderRequest() const
     request.options = timelineOptions();
     request.options.fillsHeight = !m_mode.isLesson();
     request.options.showsIdleClient = request.trace && m_run.abilities().simulate
-        && !m_mode.isLesson()
+        && !m_mode.isLesson() && !(m_isPresented && m_run.stepper().isActive())
         && request.trace->about().members.size() < render::fittingLanes(request.scale.height);
     request.view = m_stepViewport.view();
     request.view.maxPendingShare = m_isPresented ? 0.2 : 1;
@@ -147,6 +147,12 @@ RenderRequest DiagramContent::renderRequest() const
     if (const auto& stepper = m_run.stepper(); showsChoices()) {
         request.view.pending = !stepper.isListing() ? pendingMarksOf(stepper.state())
                                                     : std::vector<render::PendingMark>();
+        // A presentation has its requests in a menu, and needs their lane for rival rounds.
+        std::erase_if(*request.view.pending, [&](const render::PendingMark& mark) {
+            return m_isPresented && stepper.allowed() == nullptr
+                && mark.index != stepper.state().list().proposed
+                && stepper.entries()[mark.index].choice.kind == session::Choice::Kind::Request;
+        });
     }
     if (m_mode.showsOverview()) {
         request.overview = overviewOptions();

@@ -96,10 +96,6 @@ def click(place: tuple[int, int], wait: float = 1) -> None:
     time.sleep(wait)
 
 
-def scroll(place: tuple[int, int], up: bool) -> None:
-    call("xdotool", "mousemove", *place, "click", "--repeat", 12, 4 if up else 5)
-
-
 def newest_window() -> str:
     return max(call("xdotool", "search", "--onlyvisible", "--name", ".").split(), key=int)
 
@@ -174,10 +170,9 @@ def seen_by() -> None:
 def tour() -> None:
     with window(scenario(STORY)):
         play_to_the_end()
-        click(OVERVIEW)
-        scroll(SHOW_MESSAGES, up=True)
+        click(TIMELINE)
+        press("o", "ctrl+End")
         shoot("happened")
-        scroll(SHOW_MESSAGES, up=False)
         click(SHOW_MESSAGES)
         shoot("messages")
         click(RERUN_WITHOUT_FAULT, wait=5)
@@ -269,7 +264,7 @@ def boards() -> None:
     for number, (lesson, text) in enumerate(BOARDS.items()):
         cli("run", ROOT / f"resources/scenarios/{lesson}.scenario", "--record", "board.lightcone")
         call(PROGRAMS / "lightcone", "--picture", f"{number}.png", "--theme", "light",
-             "--language", "en", "--size", "1280x900",
+             "--language", "en", "--size", "1600x760",
              "--at", event_of_text("board.lightcone", text), "board.lightcone")
     call("montage", *(f"{number}.png[{BOARD}]" for number in range(len(BOARDS))),
          "-tile", "3x2", "-geometry", "+0+0", "boards.bmp")
@@ -397,9 +392,9 @@ def film() -> None:
 
 
 # Positions in a window of 1280 by 800 pixels. The list of episodes is scrolled to its end.
-FIRST_NODE = (560, 75)
-SHOW_MESSAGES = (102, 506)
-RERUN_WITHOUT_FAULT = (102, 533)
+FIRST_NODE = (652, 160)
+SHOW_MESSAGES = (88, 392)
+RERUN_WITHOUT_FAULT = (88, 420)
 TAKE_CHOICE = (38, 262)
 PLAY = (130, 755)
 TRAFFIC = (82, 698)
@@ -409,9 +404,10 @@ LEADER = (450, 215)
 CRASH = (365, 170)
 PAUSE = (130, 738)
 OVERVIEW = (1012, 293)
+TIMELINE = (1240, 660)
 
-# In a picture of 1280 by 900 pixels, which has twice as many in each direction.
-BOARD = "960x680+1586+186"
+# In a picture of 1600 by 760 pixels, which has twice as many in each direction.
+BOARD = "996x848+2190+84"
 
 SCENES: list[Callable[[], None]] = [
     lessons, stepping, seen_by, tour, own_run, checks, programs, real_nodes, started_etcd,

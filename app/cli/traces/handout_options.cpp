@@ -1,5 +1,6 @@
 #include "app/cli/traces/handout_options.h"
 
+#include "app/cli/run_options.h"
 #include "app/common/wrong_input.h"
 #include "engine/session/saving/saved_selection.h"
 #include "engine/session/saving/session_metadata.h"
@@ -116,7 +117,7 @@ handoutOptionsOf(const Options& given, const trace::TracePtr& trace, render::Svg
             given.find("picture") == "board" ? HandoutContent::Board
                 : given.has("board")         ? HandoutContent::MessagesAndBoard
                                              : HandoutContent::Messages,
-            given.find("title")};
+            given.find("title"), resources()};
 }
 
 } // namespace lightcone::cli

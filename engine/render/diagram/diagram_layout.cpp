@@ -243,6 +243,12 @@ private:
         }
         if (const auto arrival = m_arrivals.find(index); arrival != m_arrivals.end()) {
             x = placeArrival(arrival->second, x, step);
+        } else if (m_geometry.timeLabelWidth > 0 && step.density != StepDensity::Background
+                   && step.at != m_labelledTime) {
+            // Without a time of its own, the step would seem to happen at the earlier time.
+            x = std::max({x, m_timeLabelRight, step.lane ? m_topRowRight + 6 : x});
+            m_labelledTime = step.at;
+            m_timeLabelRight = x + m_geometry.timeLabelWidth;
         }
         placed.rect.x = x;
         placed.rect.y += step.lane ? m_lanes.y(*step.lane) : DiagramGeometry::topRowHeight / 2;
@@ -454,6 +460,8 @@ private:
     double m_maxRight = 0;
     double m_topRowRight = -unboundedX;
     double m_faultLeft = -unboundedX; ///< the x of the newest network fault
+    std::optional<Instant> m_labelledTime; ///< of the newest step that no message has caused
+    double m_timeLabelRight = -unboundedX;
     std::size_t m_nextInterval = 0;
     bool m_isInInterval = false;
 };

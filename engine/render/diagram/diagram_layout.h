@@ -22,6 +22,8 @@ struct DiagramGeometry
     /// width at most.
     double rowWidth = 0;
     double overlongRowFactor = 1; ///< how much wider a row may be if that keeps an arrow whole
+    /// If positive, a timer, request or fault leaves this room for the time of the one before it.
+    double timeLabelWidth = 0;
     double choicesWidth = 0; ///< the room for MessageDiagram::choices
     double top = 0; ///< the y of the top row, in a row of a figure that needs fewer rows of rounds
 

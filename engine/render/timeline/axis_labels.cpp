@@ -46,7 +46,7 @@ bool isAlarmingInitialRole(const trace::Trace& trace, const trace::LaneChange& s
     return state.tone == describe::Tone::Bad && trace[state.event].kind == Kind::Start;
 }
 
-void drawTimesOfSteps(TimelineFrame& frame, double top)
+void drawTimesOfSteps(TimelineFrame& frame, double top, double minGap)
 {
     const auto& scale = frame.scale;
     double free = scale.gutter;
@@ -72,7 +72,7 @@ void drawTimesOfSteps(TimelineFrame& frame, double top)
             && frame.labels.tryReserve({position.x - 4, top + 3, width + 8, 12})) {
             frame.drawing.add(
                 TextItem{{position.x, top + 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
-            free = position.x + width + 40;
+            free = position.x + width + minGap;
             before = text;
         }
     }

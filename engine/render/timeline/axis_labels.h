@@ -19,7 +19,7 @@ bool tryLabelLane(TimelineFrame&, TextItem text, double right, const HitTarget&)
 bool isAlarmingInitialRole(const trace::Trace&, const trace::LaneChange&);
 
 /// Draws the times of timers, requests, faults and steps after idle time, where the top row has
-/// space. That row begins at `top`.
-void drawTimesOfSteps(TimelineFrame&, double top);
+/// space. That row begins at `top`. Two times are at least `minGap` apart.
+void drawTimesOfSteps(TimelineFrame&, double top, double minGap);
 
 } // namespace lightcone::render

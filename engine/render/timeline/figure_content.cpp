@@ -79,8 +79,9 @@ void keepActiveClients(std::vector<NodeId>& lanes, const trace::Trace& trace,
 }
 
 /// Removes the arrows that say nothing about the range: those of earlier messages that change
-/// nothing, and those of messages that are only waiting to be delivered next.
-void removeIrrelevantArrows(MessageDiagram& diagram)
+/// nothing, and undelivered heartbeats. If the run goes on after the range, also removes the
+/// requests of a round that begins only with the range's last step.
+void removeIrrelevantArrows(MessageDiagram& diagram, const TimelineFrame& frame)
 {
     auto& steps = diagram.steps;
     std::set<std::size_t> senders;
@@ -106,13 +107,13 @@ void removeIrrelevantArrows(MessageDiagram& diagram)
                 || (arrow.rounds.empty() && steps[*arrow.target].texts.empty()
                     && !senders.contains(*arrow.target));
         }
-        const bool isNamed =
-            std::ranges::contains(steps[*arrow.source].texts, HitTarget::Kind::Message,
-                                  [](const StepText& text) { return text.hitTarget.kind; });
+        const bool isOfNextRound =
+            frame.lastKnown.value < frame.index.size() && *arrow.source + 1 == steps.size()
+            && std::ranges::any_of(
+                arrow.rounds,
+                [&](std::size_t round) { return diagram.rounds[round].step == arrow.source; });
         return arrow.end == ArrowEnd::InFlight
-            && (arrow.stroke.color == ColorRole::Faint
-                || (*arrow.source + 1 == steps.size() && !isNamed
-                    && !isClient(arrow.hitTarget.peer)));
+            && (arrow.stroke.color == ColorRole::Faint || isOfNextRound);
     });
 }
 
@@ -300,7 +301,7 @@ std::optional<FigureContent> contentOfFirstEvents(const TimelineIndex& index,
 
     const TimelineFrame frame(index, scale, content.options, measure, figure.last);
     content.diagram = diagramOfEvents(frame, chosen.events, rows.count > 0);
-    removeIrrelevantArrows(content.diagram);
+    removeIrrelevantArrows(content.diagram, frame);
     markMessagesToCrashedNodes(content.diagram, frame);
     const bool isManual = isSteppedManually(frame.trace, first, chosen.events.back());
     // A user who steps, a filter and a lesson may each be about just these messages.

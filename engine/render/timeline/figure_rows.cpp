@@ -19,8 +19,9 @@ constexpr double figureFontSize = 13.5;
 constexpr double figureRoleSize = 11;
 constexpr double figureRowGap = 20;
 
-DiagramGeometry geometryOfFigure(const TimelineOptions& options, double rowWidth)
+DiagramGeometry geometryOfFigure(const FigureContent& content, double rowWidth)
 {
+    const auto& options = content.options;
     const auto lanes = options.lanes.size();
     const double spacing = lanes <= 4 ? 66 : lanes <= 8 ? 56 : 44;
     const auto rows = options.roundRows.value_or(RoundRows{});
@@ -32,7 +33,8 @@ DiagramGeometry geometryOfFigure(const TimelineOptions& options, double rowWidth
             .fontSize = figureFontSize,
             .maxTextWidth = std::min(340.0, 0.7 * rowWidth),
             .rowWidth = rowWidth,
-            .overlongRowFactor = 1.1};
+            .overlongRowFactor = 1.1,
+            .timeLabelWidth = content.showsTimes ? 66. : 0.};
 }
 
 /// Returns the y of the highest text or icon.
@@ -61,8 +63,7 @@ public:
         , m_about(withDisplayNames(index.trace().about(), content.options.vocabulary)
                       .value_or(index.about()))
         , m_gutter(gutterWidth())
-        , m_geometry(
-              geometryOfFigure(content.options, figure.width - m_gutter - PlacedRow::letterWidth))
+        , m_geometry(geometryOfFigure(content, figure.width - m_gutter - PlacedRow::letterWidth))
         , m_layout(layOutDiagram(content.diagram, m_geometry, measure))
     {
     }
@@ -102,7 +103,7 @@ public:
         drawAnnotations(frame);
         drawPerspective(frame);
         if (m_content.showsTimes) {
-            drawTimesOfSteps(frame, geometry.top);
+            drawTimesOfSteps(frame, geometry.top, 8);
         }
         const double top = topOfContent(frame.drawing, geometry.headerHeight());
         Drawing cropped{view.right + (row.cutArrows.empty() ? 0 : PlacedRow::letterWidth),

@@ -256,7 +256,7 @@ StepAxisPicture paintAxis(const TimelineFrame& lanes, const PlacedDiagram& place
     drawPerspective(frame);
     drawGutter(frame);
     if (trace::capabilitiesOf(frame.trace.about()).seesTimes && frame.staging.shows("timers")) {
-        drawTimesOfSteps(frame, 0);
+        drawTimesOfSteps(frame, 0, 40);
     }
     giveKeysBySubject(frame.drawing);
     if (options.showCursor) {

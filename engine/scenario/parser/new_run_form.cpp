@@ -3,6 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/scenario/parser/new_run.h"
 #include "engine/scenario/parser/plan.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <boost/json.hpp>
 
@@ -155,6 +156,24 @@ std::size_t initialOptionOf(const NewRunForm& form, const NewRunForm::Field& fie
     });
     return found != field.options.end() ? static_cast<std::size_t>(found - field.options.begin())
                                         : 0;
+}
+
+std::string variantLabelOf(const NewRunForm& form, const trace::RunInfo& about)
+{
+    const auto field =
+        std::ranges::find_if(form.fields, [](const auto& each) { return !each.options.empty(); });
+    if (field == form.fields.end()) {
+        return {};
+    }
+    const trace::CardEvaluator parameters(about, &about.parameters);
+    const auto defaults = defaultsOfField(*field, about.card);
+    const auto found = std::ranges::find_if(field->options, [&](const auto& option) {
+        return std::ranges::all_of(withOverrides(defaults, option.values),
+                                   [&](const auto& setting) {
+                                       return parameters.textAt(setting.first) == setting.second;
+                                   });
+    });
+    return found != field->options.end() ? found->label : std::string();
 }
 
 std::string singleMessageScenario(const NewRunForm& form, const node::Card& card,

@@ -9,6 +9,10 @@
 #include <string>
 #include <vector>
 
+namespace lightcone::trace {
+struct RunInfo;
+}
+
 namespace lightcone::scenario::parser {
 
 /// Enough clients for concurrent requests, such as those of duelling proposers.
@@ -50,6 +54,10 @@ Result<NewRunForm> readNewRunForm(std::string_view json, const node::Card&);
 
 /// Returns the index of the option that a run for single messages has at first.
 std::size_t initialOptionOf(const NewRunForm&, const NewRunForm::Field&, const node::Card&);
+
+/// Returns the label of the run's variant: the option of the form's first list that has the run's
+/// parameters. Returns an empty text if the run's parameters are those of no option.
+std::string variantLabelOf(const NewRunForm&, const trace::RunInfo&);
 
 /// Returns the scenario that *New run* starts for single messages. `chosen` has the index of an
 /// option for each field that has options. The first line alone is the run for manual stepping.

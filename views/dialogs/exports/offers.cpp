@@ -156,9 +156,11 @@ ExportJob ExportOfferFactory::handoutJob(render::SvgOptions timeline,
     timeline.first = choice.first.value > 1 ? choice.first : EventId{};
     timeline.last = choice.last;
     timeline.timelineOptions.states = m_run.states();
-    return [timeline, choice, measure = std::make_shared<common::theme::FontMeasure>(m_theme),
+    return [timeline, choice, resources = m_resources.toStdString(),
+            measure = std::make_shared<common::theme::FontMeasure>(m_theme),
             trace = m_run.trace()](const Progress&) -> Result<ExportOutput> {
-        explain::episodes::HandoutOptions options{timeline, choice.content, choice.title};
+        explain::episodes::HandoutOptions options{timeline, choice.content, choice.title,
+                                                  resources};
         const auto where = predicateOf(choice.filter, trace);
         options.timeline.where = where ? *where : EventPredicate();
         auto handout = where ? drawHandout(trace, std::move(options), *measure) : where.error();

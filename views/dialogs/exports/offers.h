@@ -80,9 +80,12 @@ class ExportOfferFactory
 public:
     using Write = decltype(ExportOffer::write);
 
-    ExportOfferFactory(const common::theme::Theme& theme, common::run::RunView& run)
+    /// `resources` is the program's folder of resources. Without it, a handout names no variant.
+    ExportOfferFactory(const common::theme::Theme& theme, common::run::RunView& run,
+                       QString resources = {})
         : m_theme(theme)
         , m_run(run)
+        , m_resources(std::move(resources))
     {
     }
 
@@ -122,6 +125,7 @@ public:
 private:
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
+    QString m_resources;
 };
 
 /// Narrows the options' range to the events between two instants.

@@ -53,7 +53,8 @@ QString ExportCommands::allChartsTitle()
 dialogs::exports::ExportDialog& ExportCommands::askExport()
 {
     m_shared.run.catchUp();
-    const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run);
+    const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run,
+                                                    m_shared.services.resources);
     const auto& canvas = m_panels.timeline().canvas();
     std::vector offers{make.handoutOffer([&canvas] { return canvas.pictureOptions(); }),
                        make.allEpisodesOffer(), make.eventsOffer()};

@@ -77,7 +77,8 @@ dialogs::exports::ExportJob FigureCommands::timelineJob() const
     if (!shown || shown->trace != trace) {
         return {};
     }
-    const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run);
+    const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run,
+                                                    m_shared.services.resources);
     dialogs::exports::ExportOptions range{.last = EventId(m_shared.run.eventCount())};
     if (!make.isSteppedRun()) {
         limitToTimes(range, *trace, m_canvas.scale().first, m_canvas.scale().last());

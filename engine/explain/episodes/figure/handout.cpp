@@ -1,11 +1,15 @@
 #include "engine/explain/episodes/figure/handout.h"
 
+#include "engine/core/ascii.h"
 #include "engine/explain/episodes/figure/provenance.h"
+#include "engine/language/pairs.h"
+#include "engine/language/phrases.h"
 #include "engine/render/algorithm/step_facts.h"
 #include "engine/render/boards/board.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/page.h"
 #include "engine/render/drawing/svg.h"
+#include "engine/scenario/parser/new_run_form.h"
 
 #include <algorithm>
 
@@ -68,13 +72,37 @@ std::string defaultTitleOf(const trace::Trace& trace, const render::SvgOptions& 
     return provenancePartsOf(about, about.scenario, "", vocabulary).front();
 }
 
-std::string subtitleOf(const trace::RunInfo& about, const std::string& title,
-                       const render::Vocabulary& vocabulary)
+std::string variantOfRun(const trace::RunInfo& about, const std::filesystem::path& resources)
 {
+    // The id may come from an untrusted file, and must not lead out of the folder.
+    if (resources.empty() || about.card.id.find_first_of("./") != std::string::npos) {
+        return {};
+    }
+    const auto form = scenario::parser::readNewRunForm(
+        language::readText(resources / "scenarios" / about.card.id / "new_run.json"), about.card);
+    return form ? variantLabelOf(*form, about) : std::string();
+}
+
+/// Returns the protocol, its variant and its size: "Replication · Read and write quorums · 3
+/// nodes".
+std::string subtitleOf(const trace::RunInfo& about, const std::string& title,
+                       const HandoutOptions& options)
+{
+    const auto& vocabulary = options.timeline.timelineOptions.vocabulary;
+    const auto variant = variantOfRun(about, options.resources);
     const auto protocol = vocabulary.translate(about.card.title);
+    std::string text;
+    if (protocol != title
+        && !ascii::lowerCase(variant).contains(ascii::lowerCase(about.card.title))) {
+        text += protocol + " · ";
+    }
+    if (!variant.empty()) {
+        const auto key = "choice/" + variant;
+        text += (vocabulary.phrases ? vocabulary.phrases->find(key).value_or(variant) : variant)
+            + " · ";
+    }
     const auto members = std::ranges::count(about.members, false, &node::Member::spare);
-    return (protocol.empty() || protocol == title ? "" : protocol + " · ")
-        + vocabulary.counted(static_cast<std::uint64_t>(members), "1 node", "{} nodes");
+    return text + vocabulary.counted(static_cast<std::uint64_t>(members), "1 node", "{} nodes");
 }
 
 Result<render::Drawing> drawBoardOfHandout(const trace::Trace& trace,
@@ -136,7 +164,7 @@ Result<Handout> drawHandout(const trace::TracePtr& trace, HandoutOptions options
     }
     auto defaultTitle = defaultTitleOf(*trace, timeline);
     const auto title = options.title.value_or(defaultTitle);
-    const auto subtitle = subtitleOf(trace->about(), title, timeline.timelineOptions.vocabulary);
+    const auto subtitle = subtitleOf(trace->about(), title, options);
     return Handout{render::withTitle(std::move(body), title, subtitle, measure),
                    std::move(defaultTitle)};
 }

@@ -4,6 +4,7 @@
 #include "engine/render/timeline/timeline_svg.h"
 #include "engine/session/stepping/stops.h"
 
+#include <filesystem>
 #include <span>
 
 /// A *handout* is a part of a run as a figure that is ready to print: a title above the message
@@ -19,6 +20,8 @@ struct HandoutOptions
     HandoutContent content = HandoutContent::Messages;
     /// Replaces the default title. With an empty text, the handout has no heading.
     std::optional<std::string> title{};
+    /// The program's resources, in which the protocols name their variants; may be empty.
+    std::filesystem::path resources{};
 };
 
 struct Handout

@@ -3,6 +3,7 @@
 #include "engine/explain/episodes/figure/handout.h"
 #include "engine/render/drawing/page.h"
 #include "engine/render/drawing/svg.h"
+#include "engine/trace/duration_text.h"
 #include "tests/engine/render/diagram_defects.h"
 #include "tests/resources/words.h"
 #include "tests/support/random_runs.h"
@@ -243,6 +244,50 @@ TEST(Handout, NamesTheInitialRolesAtTheLanesAndNotInBoxes)
         EXPECT_FALSE(item.hitTarget.kind == render::HitTarget::Kind::Event
                      && (*run.trace)[item.hitTarget.event].kind == trace::Kind::Start);
     }
+}
+
+TEST(Handout, DrawsEveryUndeliveredMessageOfAWholeRun)
+{
+    for (const auto* end :
+         {"deliver Prepare from n1 to n2\n", "until n1.role == proposing\nrun 1ms\n"}) {
+        const auto run =
+            test::recordText(std::string("cluster paxos mode=single nodes=3 latency=5ms\nrun 1ms\n"
+                                         "request propose blue from c1 to n1\nrun 8ms\n")
+                             + end + "run 500us\n");
+        const auto arrows = render::diagram_test::arrowsOf(handoutOf(run).drawing);
+        trace::forEach(*run.trace, EventId(1), EventId(run.trace->size()),
+                       [&](EventId id, const trace::Event& event) {
+                           EXPECT_TRUE(event.kind != trace::Kind::Send || arrows.contains(id))
+                               << id.value;
+                       });
+    }
+}
+
+TEST(Handout, ATimerSoonAfterAFaultHasItsOwnTime)
+{
+    auto run = test::recordText("cluster raft nodes=3\nuntil any(role == preCandidate)\n");
+    EventId timer(1);
+    while ((*run.trace)[timer].kind != trace::Kind::Timer) {
+        ++timer.value;
+    }
+    const auto time = (*run.trace)[timer].at.time_since_epoch();
+    const auto other = (*run.trace)[timer].node == NodeId(1) ? "n2" : "n1";
+    run = test::recordText(fmt::format("cluster raft nodes=3\nrun {}\ncrash {}\nrun 30ms\n",
+                                       toText(time - std::chrono::milliseconds(20)), other));
+    EXPECT_THAT(textsOf(run), Contains(trace::durationText(time)));
+}
+
+TEST(Handout, ItsSubtitleNamesTheVariantOnlyIfTheRunHasAllItsParameters)
+{
+    const auto subtitleOf = [](const std::string& cluster) {
+        return textsOf(test::recordText("cluster " + cluster + "\nrun 1ms\n"),
+                       {.title = "T", .resources = LIGHTCONE_SOURCE_DIR "/resources"})
+            .at(1);
+    };
+    EXPECT_THAT(subtitleOf("replication strategy=quorum"), HasSubstr("quorums"));
+    EXPECT_THAT(subtitleOf("replication"), HasSubstr(", synchronous"));
+    EXPECT_THAT(subtitleOf("paxos mode=single"), testing::StartsWith("Single-value Paxos"));
+    EXPECT_THAT(subtitleOf("raft preVote=false"), Not(HasSubstr("pre-vote")));
 }
 
 TEST(Handout, LeavesOutTheProbesThatChangeNothing)

@@ -6,8 +6,6 @@
 #include "engine/trace/logged.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
-#include "views/common/run/queries/example_queries.h"
-#include "views/common/run/queries/query_completer.h"
 #include "views/common/run/queries/search_query.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
@@ -35,9 +33,6 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     , m_canvas(new Canvas(theme, cursor, run, this))
     , m_head(new QWidget(this))
     , m_counts(new QLabel(m_head))
-    , m_filter(new QLineEdit(m_head))
-    , m_cone(new QToolButton(m_head))
-    , m_openFilter(new QToolButton(m_head))
     , m_openMenu(new QToolButton(m_head))
     , m_title(new QLabel(m_head))
     , m_strips(new QWidget(this))
@@ -62,27 +57,17 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     m_watches->setContentsMargins(0, 0, 0, 0);
     m_watches->setSpacing(0);
     m_strips->setLayout(m_watches);
-    connect(m_canvas, &Canvas::viewChanged, this, [this] { m_cone->setVisible(showsCone()); });
     column->addWidget(m_strips);
     setAutoFillBackground(true);
     const auto dress = [this, &theme] {
         auto colours = palette();
         colours.setColor(QPalette::Window, theme.colorOf(render::ColorRole::Background));
         setPalette(colours);
-        m_filter->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::small));
     };
     dress();
     connect(&theme, &common::theme::Theme::changed, this, dress);
     connect(m_canvas, &Canvas::viewChanged, this, &Timeline::showCounts);
-    const auto suggest = [this] {
-        const auto& trace = m_run.trace();
-        m_filter->setPlaceholderText(
-            (trace ? common::run::ExampleQueries(trace->about()) : common::run::ExampleQueries())
-                .event);
-    };
-    suggest();
     connect(&run, &common::run::RunView::opened, this, &Timeline::recreateWatches);
-    connect(&run, &common::run::RunView::opened, this, suggest);
     connect(&run, &common::run::RunView::opened, this, &Timeline::applyFilter);
     connect(&run, &common::run::RunView::branchChanged, this, &Timeline::applyFilter);
     connect(&run, &common::run::RunView::stagingChanged, this, &Timeline::updateVisibleParts);
@@ -176,7 +161,6 @@ void Timeline::setLesson(bool lesson)
     if (std::exchange(m_lesson, lesson) == lesson) {
         return;
     }
-    m_openFilter->setChecked(false);
     if (lesson) {
         m_run.selection().clear();
         filterBy({});
@@ -193,14 +177,9 @@ void Timeline::setPresented(bool presented)
     }
 }
 
-bool Timeline::showsCone() const
-{
-    return !m_canvas->showsOverview() && (m_openFilter->isChecked() || m_cursor.showsCone());
-}
-
 /// Returns true if the timeline is the only picture of a lesson. It then has neither a title nor
 /// a menu.
-bool Timeline::isSelectionIsolated() const
+bool Timeline::isOnlyPictureOfLesson() const
 {
     const auto& staging = m_run.staging();
     return staging && staging->timelinePicture && staging->hasSinglePicture();
@@ -209,13 +188,8 @@ bool Timeline::isSelectionIsolated() const
 void Timeline::updateVisibleParts()
 {
     // Outside of a lesson, the surrounding panel shows the title.
-    m_title->setVisible(m_lesson && !isSelectionIsolated());
-    m_openFilter->setVisible(!isSelectionIsolated());
-    m_openMenu->setVisible(!isSelectionIsolated());
-    // Reserve the height of a button, so that nothing moves when a button appears.
-    m_head->setMinimumHeight(m_openFilter->sizeHint().height());
-    m_filter->setVisible(m_openFilter->isChecked());
-    m_cone->setVisible(showsCone());
+    m_title->setVisible(m_lesson && !isOnlyPictureOfLesson());
+    m_openMenu->setVisible(!isOnlyPictureOfLesson());
     m_strips->setVisible(!m_lesson && !m_isPresented && !m_run.selection().isIsolated());
     const int side = m_lesson || m_isPresented ? 4 : common::theme::Space::medium;
     layout()->setContentsMargins(side, 0, side, 0);
@@ -289,14 +263,6 @@ QWidget* Timeline::makeTools()
     m_counts->setTextFormat(Qt::PlainText);
     m_counts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_counts->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_filter->setAccessibleName(tr("Timeline filter"));
-    m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
-    m_filter->setClearButtonEnabled(true);
-    new common::run::QueryCompleter(*m_filter, m_run, analysis::query::Scope::Events);
-    m_filter->setMinimumWidth(190);
-    m_cone->setText(tr("Causal cone"));
-    m_cone->setCheckable(true);
-    m_cone->setToolTip(tr("Highlights the causes and consequences of the selected event (C)"));
     row->addWidget(m_counts, 1);
     auto* everything = new QToolButton(m_head);
     everything->setText(tr("Show all"));
@@ -306,29 +272,9 @@ QWidget* Timeline::makeTools()
     connect(m_canvas, &Canvas::viewChanged, everything,
             [this, everything] { everything->setVisible(m_canvas->hasHiddenParts()); });
     row->addWidget(everything);
+    // Reserve the height of a button, so that nothing moves when a button appears.
+    m_head->setMinimumHeight(everything->sizeHint().height());
     row->addWidget(makeClocksButton());
-    m_openFilter->setObjectName("filter");
-    m_openFilter->setText(tr("Filter…"));
-    m_openFilter->setCheckable(true);
-    row->addWidget(m_openFilter);
-    row->addWidget(m_filter);
-    row->addWidget(m_cone);
-    connect(m_openFilter, &QToolButton::toggled, this, &Timeline::updateVisibleParts);
-    connect(m_openFilter, &QToolButton::clicked, this,
-            [this](bool open) { open ? focusFilter() : filterBy({}); });
-    connect(m_cone, &QToolButton::toggled, &m_cursor, &common::theme::Cursor::setShowsCone);
-    connect(&m_cursor, &common::theme::Cursor::changed, this,
-            [this] { m_cone->setChecked(m_cursor.showsCone()); });
-    connect(m_filter, &QLineEdit::returnPressed, this, [this] {
-        applyFilter();
-        m_canvas->setFocus();
-    });
-    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
-        // Clearing the field removes the filter at once; a new filter waits for the Return key.
-        if (text.isEmpty() || !m_filterError.isEmpty()) {
-            applyFilter();
-        }
-    });
     return tools;
 }
 
@@ -336,9 +282,8 @@ void Timeline::filterBy(const QString& question)
 {
     if (!question.isEmpty()) {
         m_run.selection().setIsolated(false);
-        m_openFilter->setChecked(true);
     }
-    m_filter->setText(question);
+    m_query = question.trimmed();
     applyFilter();
 }
 
@@ -375,25 +320,9 @@ void Timeline::recreateWatches()
     }
 }
 
-void Timeline::hideFilter()
-{
-    auto* away = new QWidget(this);
-    away->hide();
-    for (auto* each : std::initializer_list<QWidget*>{m_openFilter, m_filter, m_cone}) {
-        each->setParent(away);
-    }
-}
-
-void Timeline::focusFilter()
-{
-    m_openFilter->setChecked(true);
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
-}
-
 void Timeline::applyFilter()
 {
-    const auto text = m_filter->text().trimmed();
+    const auto text = m_query;
     m_filterError.clear();
     if (text.isEmpty() || !m_run.isOpen() || !m_run.trace()) {
         m_canvas->setFilter({});
@@ -405,9 +334,6 @@ void Timeline::applyFilter()
             m_filterError = common::run::errorText(question.error());
         }
     }
-    m_filter->setProperty("wrong", !m_filterError.isEmpty());
-    m_filter->style()->unpolish(m_filter);
-    m_filter->style()->polish(m_filter);
     if (m_filterError.isEmpty() && m_applied != text) {
         m_applied = text;
         emit filterChanged(text);

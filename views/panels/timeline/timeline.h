@@ -6,14 +6,13 @@
 #include "views/panels/timeline/canvas.h"
 
 #include <QLabel>
-#include <QLineEdit>
 #include <QToolButton>
 #include <QVBoxLayout>
 #include <QWidget>
 
 namespace lightcone::panels::timeline {
 
-/// The timeline with its filter, the switch for the causal cone, and the watched conditions.
+/// The timeline with its menu and the watched conditions.
 class Timeline final : public QWidget
 {
     Q_OBJECT
@@ -22,14 +21,12 @@ public:
     Timeline(const common::theme::Theme& theme, common::theme::Cursor& cursor,
              common::run::RunView& run, QWidget* parent = nullptr);
 
-    /// Returns the row with the title, the counts, the filter and the cone's switch. A tab row may
-    /// take over the widget.
+    /// Returns the row with the menu and the count of matches. A tab row may take over the widget.
     [[nodiscard]] QWidget* headerRow() const { return m_head; }
 
     [[nodiscard]] Canvas& canvas() { return *m_canvas; }
 
-    /// Sets the lesson mode, which shows steps without narration, and hides the filter
-    /// behind a button.
+    /// Sets the lesson mode, which shows steps without narration.
     void setLesson(bool lesson);
     /// A presentation gives all the height to the lanes, and little width to the pending choices.
     void setPresented(bool presented);
@@ -45,10 +42,6 @@ public:
 
     /// Highlights the events that match the query; an empty one removes the filter.
     void filterBy(const QString& question);
-    void focusFilter();
-
-    /// Hides the filter and the cone's switch, for a window that provides its own.
-    void hideFilter();
 
     /// Adds a row that shows when the condition holds. Beyond eight rows, the oldest row is
     /// removed.
@@ -64,8 +57,7 @@ private:
     void followSelectedRange();
     void addRequestView(QWidget& whole, QWidget& tools);
     QWidget* makeClocksButton();
-    [[nodiscard]] bool isSelectionIsolated() const;
-    [[nodiscard]] bool showsCone() const;
+    [[nodiscard]] bool isOnlyPictureOfLesson() const;
     void updateVisibleParts();
     void applyFilter();
     void showCounts();
@@ -78,16 +70,14 @@ private:
     Canvas* m_canvas; ///< created first, so that Tab moves from the canvas to m_head
     QWidget* m_head;
     QLabel* m_counts;
-    QLineEdit* m_filter;
-    QToolButton* m_cone;
-    QToolButton* m_openFilter;
     QToolButton* m_openMenu;
     QLabel* m_title;
     QWidget* m_strips; ///< the watched conditions
     bool m_isPresented = false;
     bool m_lesson = false;
     QVBoxLayout* m_watches = new QVBoxLayout;
-    QString m_applied;
+    QString m_query;
+    QString m_applied; ///< the last valid query
     QString m_filterError;
 };
 

@@ -16,7 +16,6 @@ TimelinePanel::TimelinePanel(PanelSet& panels)
     , m_view(
           new panels::timeline::Timeline(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
 {
-    m_view->hideFilter();
     setTab({.id = PanelId::Timeline,
             .area = PanelArea::Lower,
             .title = tr("Timeline"),

@@ -170,10 +170,6 @@ TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
                                             cursor.instant(), highlight};
     const auto exported = render::drawRecentSteps(index, recent, common::theme::FontMeasure(theme));
     EXPECT_EQ(allTexts(canvas.renderedTimeline()->drawing), allTexts(exported));
-    const auto* filter = timeline.findChild<QLineEdit*>();
-    EXPECT_FALSE(filter->isVisible());
-    button("filter").click();
-    EXPECT_TRUE(filter->isVisible());
 }
 
 TEST_F(StepsInTheWindow, ZoomingAloneLeadsToTheOverviewAndBackToTheSteps)

@@ -236,6 +236,11 @@ TEST_F(Choosing, ASwitchHidesPreviewsAndFutureSteps)
     press(Qt::Key_P);
     EXPECT_EQ(showsFuture(), std::pair(false, false));
     EXPECT_TRUE(window().actions()["hideFuture"]->isChecked());
+    for (const bool steps : {false, true}) {
+        canvas().chooseSteps(steps);
+        settle();
+        EXPECT_LE(newestDrawnEvent(), run().cursor().event());
+    }
 
     // The diagram now ends with the choices of the cursor's moment.
     pressAt(canvas().mapTo(&window(), markOfMessageTo("n2")), QEvent::MouseButtonPress);

@@ -384,8 +384,8 @@ void Canvas::paintEvent(QPaintEvent*)
         return;
     }
     paintPicture(painter);
-    // The step axis ends at the cursor by itself. The other pictures always have the whole run.
-    if (m_content.hidesLaterEvents() && !showsSteps()) {
+    // The messages end at the cursor by themselves. The overview always has the whole run.
+    if (m_content.hidesLaterEvents() && showsOverview()) {
         const double left = std::max(m_navigator.cursorX(), scale().gutter);
         painter.fillRect(QRectF(left, 0, std::max(width() - left, 0.0), height()),
                          m_theme.colorOf(render::ColorRole::Background));

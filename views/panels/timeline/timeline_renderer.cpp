@@ -34,7 +34,8 @@ public:
         // A request for another run may arrive before its version has changed, so the trace is
         // compared too.
         if (!m_index || m_version != order.version || &m_index->trace() != order.trace.get()
-            || m_index->hidden() != order.hidden) {
+            || m_index->hidden() != order.hidden
+            || (order.forgetsLaterEvents && m_index->size() > order.last.value)) {
             m_index = std::make_unique<render::TimelineIndex>(order.trace, order.hidden);
             m_overview = std::make_unique<render::OverviewIndex>(order.trace);
             m_version = order.version;

@@ -25,6 +25,7 @@ struct RenderRequest
     trace::TracePtr trace{};
     std::uint64_t version = 0; ///< changes with the trace
     EventId last = trace::newestEvent; ///< the last event that may be shown
+    bool forgetsLaterEvents = false; ///< true if events after `last` may have been shown before
     render::TimeScale scale{};
     render::TimelineOptions options{};
     render::StepAxisView view{}; ///< used if the options ask for the step axis

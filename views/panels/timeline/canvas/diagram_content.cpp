@@ -144,6 +144,11 @@ RenderRequest DiagramContent::renderRequest() const
         request.view.last = m_cursor.event();
         request.view.now = m_cursor.instant();
     }
+    // The time axis draws all indexed events, and its captions would tell how a round ends.
+    if (hidesLaterEvents() && !m_mode.showsSteps() && !m_mode.showsOverview()) {
+        request.last = m_cursor.event();
+        request.forgetsLaterEvents = true;
+    }
     if (const auto& stepper = m_run.stepper(); showsChoices()) {
         request.view.pending = !stepper.isListing() ? pendingMarksOf(stepper.state())
                                                     : std::vector<render::PendingMark>();

@@ -131,9 +131,9 @@ public:
     std::vector<OverviewLane> choose(double room)
     {
         const auto members = m_frame.index.members();
-        const bool folds = static_cast<double>(members.size()) * readablePitch > room
-            && (members.size() > 7
-                || static_cast<double>(members.size()) * minOverviewPitch > room);
+        const auto count = static_cast<double>(members.size());
+        const double minPitch = m_frame.options.fillsHeight ? minFilledSpacing : minOverviewPitch;
+        const bool folds = count * minPitch > room || (count > 7 && count * readablePitch > room);
         std::vector<OverviewLane> lanes;
         std::map<std::vector<double>, std::size_t> places;
         for (const auto node : members) {
@@ -146,8 +146,7 @@ public:
             }
             lanes[place].nodes.push_back(node);
         }
-        return within(std::move(lanes),
-                      static_cast<std::size_t>(std::max(2.0, room / minOverviewPitch)));
+        return within(std::move(lanes), static_cast<std::size_t>(std::max(2.0, room / minPitch)));
     }
 
 private:

@@ -10,6 +10,12 @@ double drawStallRow(OverviewFrame& frame, double top)
     constexpr double barHeight = 18;
     constexpr double rowHeight = 22;
     const auto& stalls = frame.options.stalls;
+    // In a low pane, a lane for each node matters more than this row.
+    const double spare = frame.scale.height - top
+        - minFilledSpacing * static_cast<double>(frame.index.members().size());
+    if (frame.options.fillsHeight && spare >= 0 && spare < rowHeight) {
+        return top;
+    }
     if (stalls.empty()) {
         // A pane keeps the row free, so that the first stall moves no lane.
         const bool mayStall = !frame.about.card.pictures.stalls.empty();

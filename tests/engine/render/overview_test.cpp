@@ -74,6 +74,30 @@ TEST(Overview, TheFirstStallMovesNoLaneOfAPane)
     EXPECT_EQ(lanesWith({{{}, {Instant(100ms), Instant(300ms)}, "election"}}), lanesWith({}));
 }
 
+TEST(Overview, TheLanesOfAPaneKeep24Pixels)
+{
+    for (const std::size_t nodes : {3U, 5U, 7U, 9U}) {
+        const FreeRun run("cluster raft nodes=" + std::to_string(nodes) + "\nrun 1s\n");
+        OverviewIndex index(run.trace);
+        index.grow(run.state.event);
+        auto scale = overviewScale(index.about(), run.room(), {}, SvgMeasure());
+        scale.height = 200;
+        std::vector<std::string> tips;
+        std::vector<double> ys;
+        const OverviewOptions options{.now = run.state.now, .fillsHeight = true};
+        for (const auto& item : drawLanesOnly(index, scale, options, SvgMeasure(), &tips).items) {
+            if (const auto* text = std::get_if<TextItem>(&item.shape);
+                text != nullptr && text->at.x < scale.gutter && text->text.starts_with("n")) {
+                ys.push_back(text->at.y);
+            }
+        }
+        EXPECT_TRUE(ys.size() == nodes || nodes > 7) << nodes;
+        for (std::size_t i = 1; i < ys.size(); ++i) {
+            EXPECT_GE(ys[i] - ys[i - 1], 23.99) << nodes;
+        }
+    }
+}
+
 TEST(Overview, HasBandsAndOneBarForEachFaultButNoArrow)
 {
     const FreeRun run(troubledRaft);

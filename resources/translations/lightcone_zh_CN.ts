@@ -3118,32 +3118,12 @@
         <translation>向量时钟</translation>
     </message>
     <message>
-        <source>Timeline filter</source>
-        <translation>时间线筛选</translation>
-    </message>
-    <message>
-        <source>Highlights matching events and dims the rest</source>
-        <translation>突出显示匹配的事件，其余变暗</translation>
-    </message>
-    <message>
-        <source>Causal cone</source>
-        <translation>因果锥</translation>
-    </message>
-    <message>
-        <source>Highlights the causes and consequences of the selected event (C)</source>
-        <translation>突出显示所选事件的原因和后果 (C)</translation>
-    </message>
-    <message>
         <source>Show all</source>
         <translation>全部显示</translation>
     </message>
     <message>
         <source>Some messages, nodes or intervals are hidden or collapsed</source>
         <translation>部分消息、节点或时间段已隐藏或折叠</translation>
-    </message>
-    <message>
-        <source>Filter…</source>
-        <translation>筛选…</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln events</source>

@@ -516,6 +516,20 @@ TEST_F(Frame, TheTrafficButtonStartsShowsAndStopsTheLoad)
     EXPECT_FALSE(button.isChecked());
 }
 
+TEST_F(Frame, ALongThirdTabPushesNoOtherTabOutOfTheColumn)
+{
+    openRun("raft nodes=3", {1280, 800});
+    ASSERT_THAT(moved(), IsEmpty());
+    window().revealPanel(PanelId::Checks);
+    window().stage().setTitle(PanelId::Checks, "Checks 107/111, 4?");
+    QCoreApplication::processEvents();
+    EXPECT_THAT(moved(), IsEmpty());
+    const auto& tabs =
+        *window().stage().panel(PanelId::Checks).content->parentWidget()->findChild<QTabBar*>();
+    ASSERT_EQ(tabs.count(), 3);
+    EXPECT_TRUE(tabs.rect().contains(tabs.tabRect(2)));
+}
+
 TEST_F(Frame, NeitherANoticeNorFindNorAPathPushesAnything)
 {
     openRun("raft nodes=5 clients=4\nload rate=20/s");

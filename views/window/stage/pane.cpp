@@ -31,6 +31,12 @@ protected:
         return {fontMetrics().horizontalAdvance(tabText(index)) + marginsAndPadding,
                 QTabBar::tabSizeHint(index).height()};
     }
+
+    /// Tabs that appear later are shortened, rather than scrolling the first two out of view.
+    [[nodiscard]] QSize minimumTabSizeHint(int index) const override
+    {
+        return index < 2 ? tabSizeHint(index) : QTabBar::minimumTabSizeHint(index);
+    }
 };
 
 void moveIntoLayout(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool shown)
@@ -84,7 +90,7 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     m_tabs->setProperty("stage", true);
     m_tabs->setExpanding(false);
     m_tabs->setDrawBase(false);
-    m_tabs->setElideMode(Qt::ElideNone);
+    m_tabs->setElideMode(Qt::ElideRight);
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setAccessibleName(tr("Panels"));
     (new QHBoxLayout(m_tools))->setContentsMargins(0, 0, 0, 0);

@@ -170,9 +170,8 @@ bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, 
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             Reader(m_node).countStaleReads(first + i, fresh[i], out);
         }
-        if (out.isMarking() && !hasBug(Mistake::AcknowledgesOnReceipt)) {
-            out.applies("storesWrites", end);
-        }
+        out.applies(hasBug(Mistake::AcknowledgesOnReceipt) ? "storesUnsynced" : "storesWrites",
+                    end);
         LogStorage(m_node).append(
             first, fresh,
             hasBug(Mistake::AcknowledgesOnReceipt) ? node::Sync::Lazy : node::Sync::Forced, out);

@@ -278,16 +278,22 @@ constexpr node::RuleRow coordinatorRules[] = {
      "{parameters.n} replicas to store it. | "
      "{node} sends the version of a write to the key's replicas. It needs {parameters.w} of "
      "{parameters.n} replicas to store it."},
-    decisive(
-        Usual,
-        {"confirmsWrite", "W replicas have stored a write: respond to the client.",
-         "The other replicas may be slow or down.", "DeCandia et al. 2007, §4.5",
-         "{?3}{node} acknowledges "
-         "{before.operations[message.operation].key}={before.operations[message.operation]."
-         "versions} to {2}, because a write quorum of {1} has stored it. | "
-         "{?write.versions.size=1}{node} acknowledges {write.key}={write.versions} to {2}, because "
-         "a write quorum of {1} has stored it. | "
-         "{node} acknowledges the write of {2}, because a write quorum of {1} has stored it."}),
+    decisive(Usual,
+             {"confirmsWrite", "W replicas have stored a write: respond to the client.",
+              "The other replicas may be slow or down.", "DeCandia et al. 2007, §4.5",
+              "{?2}{node} acknowledges "
+              "{before.operations[message.operation].key}={before.operations[message.operation]."
+              "versions} to {1}, because a sloppy quorum of {parameters.w} has stored it, with {3} "
+              "as a fallback. | "
+              "{node} acknowledges the write of {1}, because a sloppy quorum of {parameters.w} has "
+              "stored it, with {3} as a fallback. | "
+              "{?2}{node} acknowledges "
+              "{before.operations[message.operation].key}={before.operations[message.operation]."
+              "versions} to {1}, because a write quorum of {parameters.w} has stored it. | "
+              "{?write.versions.size=1}{node} acknowledges {write.key}={write.versions} to {1}, "
+              "because a write quorum of {parameters.w} has stored it. | "
+              "{node} acknowledges the write of {1}, because a write quorum of {parameters.w} has "
+              "stored it."}),
     {"asksStandIn", "A replica seems down: ask the next node on the ring instead.",
      "Requests continue, but a read may now miss a write.", "DeCandia et al. 2007, §4.6",
      "{node} uses {1} as a fallback for {2}, because {2} has not responded.", "sloppy"},
@@ -333,12 +339,13 @@ constexpr node::RuleRow replicaRules[] = {
      "{node} keeps {message.key}={before.versions[message.key]}, because {message.versions} is not "
      "newer. | "
      "{node} keeps its versions of a key, because the received version is not newer."},
-    {"holdsHint", "A version is meant for another node: store it as a hint.",
-     "The write still reaches the required number of nodes.", "DeCandia et al. 2007, §4.6",
-     "{node} stores {message.key}={message.versions} as a hint for {1}, which has not responded to "
-     "the coordinator. | "
-     "{node} stores a hint for {1}, which has not responded to the coordinator.",
-     "sloppy"},
+    decisive(Unusual,
+             {"holdsHint", "A version is meant for another node: store it as a hint.",
+              "The write still reaches the required number of nodes.", "DeCandia et al. 2007, §4.6",
+              "{node} stores {message.key}={message.versions} as a hint for {1}, which has not "
+              "responded to the coordinator. | "
+              "{node} stores a hint for {1}, which has not responded to the coordinator.",
+              "sloppy"}),
 };
 
 constexpr node::RuleRow repairRules[] = {
@@ -354,6 +361,11 @@ constexpr node::RuleRow repairRules[] = {
     routine({"handsOff", "Hints are stored: periodically offer them to their replicas.",
              "Reads look for a key on its own replicas.", "DeCandia et al. 2007, §4.6",
              "{node} offers hints to their replicas. Keys with hints: {1}.", "sloppy"}),
+    decisive(Unusual,
+             {"dropsHint", "The replica acknowledges a hinted handoff: delete the hints.",
+              "The versions are now on their own replica.", "DeCandia et al. 2007, §4.6",
+              "{node} has handed {message.key} off to its replica {from}, and deletes its hint.",
+              "sloppy"}),
     routine({"compares", "Anti-entropy is due: send another replica the hash of a range.",
              "Keys that nobody reads must be repaired too.", "DeCandia et al. 2007, §4.7",
              "{node} compares range {2} with {1}. One hash covers all its keys in that range."}),
@@ -378,12 +390,20 @@ constexpr node::RuleRow bugRules[] = {
               "{node} promotes {1} to primary of view {3}, although no sealed log is further "
               "behind. The log of {1} ends at write {2}.",
               "strategy=primaryBackup and mistake=promotesLaggard"}),
+    {"failsOverUnfenced", "The primary is silent: seal the logs, although it may still serve.",
+     "With this bug, the old primary can serve stale reads.", "Lightcone's addition",
+     "{node} asks the backups to seal their logs, although the silent primary {1} may still serve.",
+     "strategy=primaryBackup and mistake=noFencing"},
     decisive(
         Unusual,
         {"removesUnfenced", "A member is silent: remove it, although it may still serve.",
          "With this bug, two nodes can serve in the same role.", "Lightcone's addition",
          "{node} forms view {2} of {write.view.members}, although the silent {1} may still serve.",
          "strategy!=quorum and mistake=noFencing"}),
+    {"storesUnsynced", "Shipped writes extend the log: acknowledge them before they are on disk.",
+     "With this bug, a crash can lose a copy that the sender has counted.", "Lightcone's addition",
+     "{node} acknowledges the writes up to {1} from {from}, although they are not on its disk yet.",
+     "strategy!=quorum and mistake=acknowledgesOnReceipt"},
     decisive(Usual,
              {"answersEarly", "Fewer than R replicas have responded: return their newest versions.",
               "With this bug, a read can miss an acknowledged write.", "Lightcone's addition",
@@ -407,10 +427,6 @@ constexpr node::RuleRow stragglerRules[] = {
     {"closesRequest", "The client has its result or has moved on: stop waiting for replicas.",
      "Anti-entropy will bring the other replicas up to date.", "Lightcone's addition",
      "{node} closes a request. Its client no longer waits for it."},
-    {"dropsHint", "The replica acknowledges a hinted handoff: delete the hints.",
-     "The versions are now on their own replica.", "DeCandia et al. 2007, §4.6",
-     "{node} deletes its hints of {message.key} for {from}. That replica has the versions now.",
-     "sloppy"},
 };
 
 constexpr node::RuleRow pacingRules[] = {

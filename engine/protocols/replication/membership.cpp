@@ -226,6 +226,7 @@ void Membership::installView(const Moment& moment, const View& view, Out& out)
     if (front() != self()) {
         Primary(m_node).forgetPendingWrites(out);
     }
+    WaitMarks(m_node).markPendingRounds(out);
     setRole(currentRole(moment), out);
     noteRoleChange(out);
     Committer(m_node).advanceCommit(moment, out);

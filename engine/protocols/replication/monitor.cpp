@@ -268,9 +268,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     if (!isChain() && there.front() != front()) {
         out.note("has not heard n{} for too long: looks for another primary", front().value);
         markGone(moment, out);
-        if (!hasBug(Mistake::NoFencing)) {
-            out.applies("beginsFailover", front());
-        }
+        out.applies(hasBug(Mistake::NoFencing) ? "failsOverUnfenced" : "beginsFailover", front());
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
         return;
     }

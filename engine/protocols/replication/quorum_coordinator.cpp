@@ -35,6 +35,14 @@ bool hasAnswered(NodeId node, const Coordination& operation)
     return operation.found.contains(node) || operation.acks.contains(node);
 }
 
+/// Returns the round of the operation's current phase.
+node::Subject roundOfPhase(std::uint64_t number, const Coordination& operation)
+{
+    return operation.phase == Phase::Writing ? rounds::write(number)
+        : operation.isRead                   ? rounds::read(number)
+                                             : rounds::lookup(number);
+}
+
 } // namespace
 
 void QuorumCoordinator::onRequest(const Moment& moment, RequestId id, const Request& request,
@@ -96,11 +104,8 @@ void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
         ask(moment, number, operation, keeper, {}, out);
     }
     markQuorum(number, operation, out);
-    if (operation.phase == Phase::Reading) {
-        out.beginsRound(rounds::read(number), keepers, readQuorum(parameters()));
-    } else {
-        out.beginsRound(rounds::write(number), keepers, parameters().w);
-    }
+    out.beginsRound(roundOfPhase(number, operation), keepers,
+                    operation.phase == Phase::Reading ? readQuorum(parameters()) : parameters().w);
     armHintTimer(number, out);
     const bool seemsGone = std::any_of(keepers.begin(), keepers.end(),
                                        [&](NodeId each) { return m_suspects.contains(each); });
@@ -232,7 +237,7 @@ void QuorumCoordinator::onOperationTimeout(const Moment& moment, std::uint64_t n
         out.note("gives up: {} of {} answered", responses, quorum);
         out.applies("givesUp", responses, quorum, operation.request.client);
         out.givesUp(operation.request);
-        out.abandonsRound(reading ? rounds::read(number) : rounds::write(number));
+        out.abandonsRound(roundOfPhase(number, operation));
         out.backsOff(operation.request, "unanswered");
     } else {
         out.applies("closesRequest");
@@ -271,7 +276,7 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
         out.applies("notesLateAnswer", from);
     }
     operation.found[from] = versions;
-    out.countsReply(rounds::read(number), from);
+    out.countsReply(roundOfPhase(number, operation), from);
     recordWriters(versions);
     mergeInto(operation.versions, versions, parameters().versions);
     const bool completesQuorum =
@@ -280,7 +285,7 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
         // With R + W > N, any R replicas include one that has each acknowledged write (§4.5).
         && operation.found.size() >= readQuorum(parameters());
     if (completesQuorum) { // Rule: answersWithQuorum, answersEarly
-        out.winsRound(rounds::read(number));
+        out.winsRound(roundOfPhase(number, operation));
         if (!operation.isRead) {
             beginWriting(moment, number, operation, out);
             return;
@@ -469,8 +474,7 @@ void QuorumCoordinator::onWriteAck(std::uint64_t number, NodeId from, Out& out)
         reply.context = contextOf(operation.versions);
         reply.written = operation.versions.front().dot;
         out.winsRound(rounds::write(number));
-        out.applies("confirmsWrite", operation.acks.size(), operation.request.client,
-                    from != self());
+        markConfirmation(operation, from, out);
         out.reply(operation.request, std::move(reply));
     } else if (!operation.answered && from != self()) {
         out.applies("countsAnswer", from, operation.acks.size(), parameters().w);
@@ -496,6 +500,22 @@ void QuorumCoordinator::forgetCopies(NodeId peer, Out& out)
         if (!operation.answered && operation.acks.erase(peer) > 0) {
             out.discountsReply(rounds::write(number), peer);
         }
+    }
+}
+
+/// Marks that the write is acknowledged, and names a fallback node if its quorum has one.
+void QuorumCoordinator::markConfirmation(const Coordination& operation, NodeId last, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    const auto range = m_ring.rangeOf(operation.key);
+    const auto fallback = std::ranges::find_if(
+        operation.acks, [&](NodeId node) { return !m_ring.isReplica(node, range); });
+    if (fallback != operation.acks.end()) {
+        out.applies("confirmsWrite", operation.request.client, last != self(), *fallback);
+    } else {
+        out.applies("confirmsWrite", operation.request.client, last != self());
     }
 }
 

@@ -35,6 +35,7 @@ private:
     [[nodiscard]] Version newVersion(const Coordination&, Out&);
     void forgetCallers();
     void onWriteAck(std::uint64_t number, NodeId from, Out&);
+    void markConfirmation(const Coordination&, NodeId last, Out&) const;
     void markQuorum(std::uint64_t number, const Coordination&, Out&) const;
     void markOverdue(const Moment&, std::uint64_t number, const Coordination&, Out&) const;
 

@@ -69,6 +69,12 @@ constexpr node::Subject read(std::uint64_t operation)
     return {"readQuorum", operation};
 }
 
+/// The read with which a write finds the versions that it replaces.
+constexpr node::Subject lookup(std::uint64_t operation)
+{
+    return {"lookup", operation};
+}
+
 constexpr node::Subject write(std::uint64_t operation)
 {
     return {"writeQuorum", operation};

@@ -82,6 +82,14 @@ void WaitMarks::markRound(Index index, Out& out) const
     }
 }
 
+/// Marks the rounds of the pending writes again, because they now need the copies of a new view.
+void WaitMarks::markPendingRounds(Out& out) const
+{
+    for (const auto& write : m_writes) {
+        markRound(write.index, out);
+    }
+}
+
 /// Marks the waits of the writes after index `after`, on a chain node behind the head.
 void WaitMarks::markForwardedWrites(const Moment& moment, Index after, Out& out) const
 {

@@ -175,6 +175,14 @@ constexpr node::RuleRow bugRules[] = {
               "{?2}{node} serves a request from shard {1}, without checking its version. | "
               "{node} serves a request from its old copy of shard {1}, although it no longer owns "
               "that shard."}),
+    decisive(
+        Unusual,
+        {"reshufflesAsCheap",
+         "A node joins or leaves: recompute all shards, but claim that few move.",
+         "With this bug, shards move between nodes that the change does not concern.",
+         "Lightcone's addition",
+         "{node} plans to move {2} of {3} shards, although it claims that only those of {1} move.",
+         "strategy=modulo and mistake=moduloSoldAsCheap"}),
 };
 
 constexpr node::RuleRow routingRules[] = {

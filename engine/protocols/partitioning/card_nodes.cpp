@@ -25,6 +25,7 @@ std::vector<node::WordsCard> milestoneRows()
         {"fillsNode", "", "adds {1}"},
         {"emptiesNode", "", "removes {1}"},
         {"reshuffles", "", "moves {2} of {3} shards"},
+        {"reshufflesAsCheap", "", "moves {2} of {3} shards"},
         {"ordersMove", "", "moves shard {1} to {3}"},
         {"publishesOwner", "", "shard {1} is on {2}", Voice::Consent},
         {"beginsCopy", "", "copies shard {message.shard}"},

@@ -99,9 +99,9 @@ void OperatorHandler::changeMembership(RequestId id, NodeId node, Store store, O
     if (parameters().strategy != Strategy::Modulo) {
         out.applies(news.joins ? "fillsNode" : "emptiesNode", node, wishes.size(),
                     m_directory.places.size());
-    }
-    if (!news.monotone) {
-        out.applies("reshuffles", node, wishes.size(), m_directory.places.size());
+    } else { // Rule: reshuffles, reshufflesAsCheap
+        out.applies(news.monotone ? "reshufflesAsCheap" : "reshuffles", node, wishes.size(),
+                    m_directory.places.size());
     }
     commit(SetStore{node, store, news}, out);
     recordPlannedMoves(wishes, out);

@@ -44,6 +44,8 @@ void Paxos::handlePrepare(const Moment& moment, NodeId from, const Prepare& mess
     if (!hasBug(Mistake::ForgetsPromise)) {
         out.applies("promises", promise.entries.size(), promise.first);
         persistBallot(message.ballot, out);
+    } else { // Rule: promisesUnsaved
+        out.applies("promisesUnsaved");
     }
     out.note("promises ballot {}", message.ballot);
     out.send(from, std::move(promise));
@@ -71,8 +73,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
     if (!hasBug(Mistake::SharedBallots) || !isProposing()) {
         followLeader(moment, from, out);
     }
-    if (out.isMarking() && !hasBug(Mistake::AcceptsBeforeDurable)) {
-        out.applies("accepts");
+    if (out.isMarking()) {
+        out.applies(hasBug(Mistake::AcceptsBeforeDurable) ? "acceptsUnsynced" : "accepts");
     }
     acceptProposals(message.first, message.entries, out);
     sendAccepted(moment, from, message, out);

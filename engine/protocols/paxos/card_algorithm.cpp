@@ -44,6 +44,12 @@ constexpr node::RuleRow decreeRules[] = {
      "Nothing was chosen with a lower ballot, and nothing can be.", "Lamport 2001, §2.2",
      "{node} proposes {write.entries} in ballot {1}, because no promise reports a value. | {node} "
      "proposes its own value in ballot {1}, because no promise reports a value."},
+    {"ignoresPromises", "Whatever the promises report: propose the client's value.",
+     "A second value can now be chosen.", "Injected bug",
+     "{node} proposes {write.entries} in ballot {1}, without looking at what the promises report. "
+     "| "
+     "{node} proposes its own value in ballot {1}, without looking at what the promises report.",
+     "mistake=ignoresAccepted"},
     {"answersNothing", "Only inquiries, and no promise reports a value: return none.",
      "A member of the quorum would know any chosen value.", "Lamport 2001, §2.3",
      "{node} responds that nothing is chosen, because no promise for ballot {1} reports a value. "
@@ -113,6 +119,10 @@ constexpr node::RuleRow acceptorRules[] = {
      "{message.ballot}, and reports its values from slot {2} on. | {node} promises ballot "
      "{message.ballot} to {from}, and reports no value. It will refuse all lower ballots.",
      "", "forgetsPromise"},
+    {"promisesUnsaved", "Asked to promise: report accepted values, but do not persist the ballot.",
+     "After a crash, the acceptor can accept a lower ballot.", "Injected bug",
+     "{node} promises ballot {message.ballot} to {from}, but does not persist the promise.",
+     "mistake=forgetsPromise"},
     {"accepts", "Asked to accept: persist the value, and only then respond.",
      "Later ballots must find a chosen value, even after crashes.", "Lamport 2001, §2.2",
      "{?parameters.mode=single}{node} accepts {message.entries} in ballot {message.ballot}. It has "
@@ -120,6 +130,11 @@ constexpr node::RuleRow acceptorRules[] = {
      "slot {message.first} in ballot {message.ballot}. It has promised no higher ballot. | {node} "
      "accepts {message.entries} from slot {message.first} on, in ballot {message.ballot}.",
      "", "acceptsBeforeDurable"},
+    {"acceptsUnsynced", "Asked to accept: respond before the value is on disk.",
+     "A crash can erase an acceptance that the proposer has counted.", "Injected bug",
+     "{node} accepts {message.entries} in ballot {message.ballot}, and responds before that is on "
+     "disk.",
+     "mistake=acceptsBeforeDurable"},
     decisive(
         Loss,
         {"replacesValue", "A higher ballot has another value: replace the accepted one.",

@@ -221,10 +221,8 @@ void Paxos::proposeDecree(const Moment& moment, Out& out)
         }
         out.note("must propose what ballot {} proposed", proposal.ballot);
     } else if (hasOwnValue) {
-        proposal = Entry{0, own->request, own->command}; // Rule: proposesOwn
-        if (!hasBug(Mistake::IgnoresAccepted)) {
-            out.applies("proposesOwn", m_ballot);
-        }
+        proposal = Entry{0, own->request, own->command}; // Rule: proposesOwn, ignoresPromises
+        out.applies(hasBug(Mistake::IgnoresAccepted) ? "ignoresPromises" : "proposesOwn", m_ballot);
         out.note("is free to propose its own value");
     } else { // Rule: answersNothing
         // §2.3: the waiting clients only inquire about the value. Phase 1 has shown that no value

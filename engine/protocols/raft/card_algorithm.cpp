@@ -73,6 +73,10 @@ constexpr node::RuleRow voteRules[] = {
      "{node} votes for {from} in term {1}. It has voted for no other node, and the candidate's log "
      "is not older than its own.",
      "", "forgetsVote"},
+    {"grantsUnsavedVote",
+     "No vote yet, and the log is not older: grant the vote, but do not persist it.",
+     "After a crash, the node can vote a second time in this term.", "Injected bug",
+     "{node} votes for {from} in term {1}, but does not persist the vote.", "mistake=forgetsVote"},
 };
 
 constexpr node::RuleRow followerRules[] = {
@@ -113,6 +117,11 @@ constexpr node::RuleRow followerRules[] = {
      "entry once it is on disk. | {node} stores {appended} from {from}, up to entry {1}. It "
      "acknowledges them once they are on disk. | {node} stores entries from {from} up to {1}.",
      "", "acknowledgesBeforeDurable"},
+    {"storesUnsynced", "The logs match: acknowledge new entries before they are on disk.",
+     "A crash can lose a copy that the leader has counted.", "Injected bug",
+     "{node} acknowledges {appended}, although entry {1} is not on its disk yet. | "
+     "{node} acknowledges entry {1}, although it is not on its disk yet.",
+     "mistake=acknowledgesBeforeDurable"},
     routine({"answersHeartbeat", "No new entries: acknowledge, and reset the election timer.",
              "While heartbeats arrive, no election is needed.", "Ongaro 2014, §3.4",
              "{node} acknowledges {message.entries}, which it has already stored. It resets its "

@@ -8,6 +8,7 @@ std::vector<node::WordsCard> milestoneCards()
     using node::Voice;
     return {
         {"grantsVote", "", "votes {from}"},
+        {"grantsUnsavedVote", "", "votes {from}"},
         {"grantsPreVote", "", "would vote"},
         {"leads", "", "leader, term {1}"},
         {"isDeposed", "", "steps down"},

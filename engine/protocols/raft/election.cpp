@@ -275,9 +275,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& messa
             persistHardState(out);
         }
         out.note("votes for n{} in term {}", from.value, m_term);
-        if (!hasBug(Mistake::ForgetsVote)) {
-            out.applies("grantsVote", m_term);
-        }
+        out.applies(hasBug(Mistake::ForgetsVote) ? "grantsUnsavedVote" : "grantsVote", m_term);
         resetElectionTimer(moment, out);
     } else if (!hasCurrentTerm) {
         out.applies("refusesOldTerm", m_term);

@@ -146,8 +146,9 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
             adoptConfiguration(index + i, *change);
         }
     }
-    if (out.isMarking() && !hasBug(Mistake::AcknowledgesBeforeDurable)) {
-        out.applies("storesEntries", lastIndex());
+    if (out.isMarking()) {
+        out.applies(logSyncMode() == node::Sync::Forced ? "storesEntries" : "storesUnsynced",
+                    lastIndex());
     }
     out.write(Append{index, std::move(fresh)}, logSyncMode());
 }

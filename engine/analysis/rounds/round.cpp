@@ -75,6 +75,7 @@ private:
     struct Record
     {
         std::uint32_t mark = 0;
+        std::uint32_t newestMark = 0; ///< the latest mark that has set the voters and the quorum
         std::uint32_t end = 0;
         std::uint32_t rivalSince = 0;
         RoundOutcome outcome = RoundOutcome::Open;
@@ -147,6 +148,15 @@ private:
             return;
         }
         const auto node = m_trace[EventId(mark.step)].node;
+        // An entry of a log stays the same round when a new view changes its quorum.
+        if (mark.kind == MarkKind::BeginsRound && card->isCumulative) {
+            if (const auto open = m_open.find({node, mark.subjectName, mark.subject});
+                open != m_open.end()) {
+                const auto index = static_cast<std::uint32_t>(m_marksRead);
+                m_earlierMarks[index] = std::exchange(m_records[open->second].newestMark, index);
+                return;
+            }
+        }
         // A log that holds an entry also holds the earlier ones. A log that lacks an entry also
         // lacks the later ones.
         const bool coversHigher = card->isCumulative && mark.kind == MarkKind::DiscountsReply;
@@ -174,7 +184,8 @@ private:
         const auto index = m_records.size();
         m_blocks.resize(index / blockSize + 1);
         ++m_blocks.back().openCount;
-        auto& record = m_records.emplace_back(Record{static_cast<std::uint32_t>(m_marksRead)});
+        const auto markIndex = static_cast<std::uint32_t>(m_marksRead);
+        auto& record = m_records.emplace_back(Record{markIndex, markIndex});
         if (std::ranges::contains(m_trace.marks().peersOf(mark), node)) {
             record.replies.push_back({node, mark.step});
         }
@@ -212,7 +223,7 @@ private:
     void updateCount(Record& record, const trace::MarkLog::Entry& mark,
                      const node::RoundCard& card) const
     {
-        const auto& voters = m_trace.marks().peersOf(m_trace.marks()[record.mark]);
+        const auto& voters = m_trace.marks().peersOf(m_trace.marks()[record.newestMark]);
         for (const auto peer : m_trace.marks().peersOf(mark)) {
             const auto counted = std::ranges::find_if(record.replies, [peer](const auto& reply) {
                 return reply.peer == peer && reply.discountedAt == 0;
@@ -254,6 +265,27 @@ private:
         return m_open.erase(open);
     }
 
+    /// Gives the round the quorum that holds at `last`, and adds the voters that have joined.
+    void applyLaterQuorums(const Record& record, EventId last, Round& round) const
+    {
+        bool isNewest = true;
+        for (auto index = record.newestMark; index != record.mark;
+             index = m_earlierMarks.at(index)) {
+            const auto& mark = m_trace.marks()[index];
+            if (mark.step > last.value) {
+                continue;
+            }
+            if (std::exchange(isNewest, false)) {
+                round.quorum = mark.needed;
+            }
+            for (const auto voter : m_trace.marks().peersOf(mark)) {
+                if (!std::ranges::contains(round.voters, voter)) {
+                    round.voters.push_back(voter);
+                }
+            }
+        }
+    }
+
     Round roundOf(const Record& record, EventId last)
     {
         const auto& mark = m_trace.marks()[record.mark];
@@ -264,6 +296,7 @@ private:
                     .voters = m_trace.marks().peersOf(mark),
                     .quorum = mark.needed,
                     .hasRival = record.rivalSince != 0 && record.rivalSince <= last.value};
+        applyLaterQuorums(record, last, round);
         for (const auto& [peer, step, discountedAt] : record.replies) {
             if (step <= last.value) {
                 round.replies.push_back(
@@ -285,6 +318,8 @@ private:
     std::deque<Record> m_records;
     std::vector<Block> m_blocks;
     OpenRounds m_open;
+    /// For a mark that has changed a round's quorum, the mark that set the quorum before.
+    std::map<std::uint32_t, std::uint32_t> m_earlierMarks;
     std::map<const node::RoundCard*, KindRecords> m_kinds;
     std::map<NodeId, std::uint16_t> m_roles;
 };

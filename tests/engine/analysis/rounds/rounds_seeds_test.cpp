@@ -55,7 +55,8 @@ bool countsByPaper(const node::Payload& payload, const std::string& kind, std::u
         return type == "Ack" && field("match") >= number;
     }
     if (type == "Fetched" || type == "Stored") {
-        return kind == (type == "Fetched" ? "readQuorum" : "writeQuorum")
+        return (type == "Fetched" ? kind == "readQuorum" || kind == "lookup"
+                                  : kind == "writeQuorum")
             && field("operation") == number;
     }
     const bool isReply = ((type == "VoteYes" || type == "VoteReadOnly") && kind == "votes")
@@ -89,7 +90,7 @@ std::size_t expectCountsOfThePapers(const trace::Trace& trace)
         }
         counted.erase(round.node);
         EXPECT_EQ(counted, recount) << round.card->name << " from #" << round.begin.value;
-        // A primary no longer needs a backup that has left its view, and a monitor stops waiting
+        // A primary whose backups have all left its view commits alone, and a monitor stops waiting
         // for seals at its deadline.
         EXPECT_TRUE(!isWon || round.card->name == "copies" || round.card->name == "seal"
                     || round.countAt(last) >= round.quorum)
@@ -161,8 +162,8 @@ std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, cons
     if (kind == "acceptances") {
         return nodesOfField(in("tallies", "acceptors"));
     }
-    if (kind == "readQuorum" || kind == "writeQuorum") {
-        return nodesOfField(in("operations", kind == "readQuorum" ? "found" : "acks"));
+    if (kind == "readQuorum" || kind == "lookup" || kind == "writeQuorum") {
+        return nodesOfField(in("operations", kind == "writeQuorum" ? "acks" : "found"));
     }
     if (kind != "entry" && kind != "copies") {
         return std::nullopt;
@@ -304,6 +305,18 @@ TEST(Rounds, EndWhenTheirLeaderStepsDown)
         "crash n2\ncrash n3\nrequest put x 1 to n1\nrun 1s\n");
     EXPECT_THAT(run.outcomesOf("entry"),
                 testing::ElementsAre(RoundOutcome::Won, RoundOutcome::Abandoned));
+}
+
+TEST(Rounds, TakeTheQuorumOfANewView)
+{
+    const RoundsOfRun run("cluster replication nodes=3 latency=1ms clientTimeout=10s\nrun 200ms\n"
+                          "crash n3\nrequest put x 1 to n1\nrun 1s\n");
+    const auto all = markedRoundsBetween(*run.trace, EventId(1), run.events.back());
+    ASSERT_EQ(all.size(), 1U);
+    EXPECT_EQ(all[0].outcome, RoundOutcome::Won);
+    EXPECT_EQ(all[0].quorum, 2U);
+    EXPECT_EQ(all[0].countAt(all[0].end), 2U);
+    EXPECT_EQ(markedRoundsBetween(*run.trace, all[0].begin, all[0].begin).at(0).quorum, 3U);
 }
 
 TEST(Rounds, IncludeRetransmissionsAndShareMessages)

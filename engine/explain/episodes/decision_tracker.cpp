@@ -211,6 +211,37 @@ void DecisionTracker::bindTexts(const std::vector<std::size_t>& indices,
     }
 }
 
+void DecisionTracker::addLostWrites(DecisiveSteps& steps, Instant from, Instant to) const
+{
+    if (auto losses = m_trace->losses().upTo(m_collected); losses != m_losses) {
+        const auto changed = std::ranges::mismatch(m_losses, losses);
+        const auto atOf = [this](auto each, const auto& all) {
+            return each != all.end() ? each->at : EventId(m_collected.value + 1);
+        };
+        const auto first = std::min(atOf(changed.in1, m_losses), atOf(changed.in2, losses));
+        std::erase_if(m_lostWrites, [first](const auto& fact) { return fact.event >= first; });
+        std::ranges::move(render::lostWritesBetween(*m_trace, first, m_collected),
+                          std::back_inserter(m_lostWrites));
+        m_losses = std::move(losses);
+    }
+    auto& listed = steps.listed;
+    for (const auto& fact : m_lostWrites) {
+        const auto& event = (*m_trace)[fact.event];
+        if (event.at < from || event.at > to) {
+            continue;
+        }
+        listed.insert(std::ranges::upper_bound(listed, fact.event, {}, &DecisiveStep::event),
+                      {fact.event, fact.event, event.at, event.at, event.node, "lostWrite",
+                       node::Decision::Loss, 1, fact.texts.sentence, fact.texts.label});
+        if (listed.size() > DecisiveSteps::maxListed) {
+            const auto usual =
+                std::ranges::find(listed, node::Decision::Usual, &DecisiveStep::decision);
+            listed.erase(usual != listed.end() ? usual : listed.begin());
+            ++steps.omitted;
+        }
+    }
+}
+
 DecisiveSteps DecisionTracker::stepsBetween(Instant from, Instant to,
                                             const trace::StateSource* states) const
 {
@@ -243,6 +274,7 @@ DecisiveSteps DecisionTracker::stepsBetween(Instant from, Instant to,
                                 fact.rule.decision, fact.similar + 1, texts.sentence, texts.label,
                                 remark});
     }
+    addLostWrites(steps, from, to);
     return steps;
 }
 

@@ -4,6 +4,7 @@
 #include "engine/explain/episodes/decisive_step.h"
 #include "engine/render/algorithm/step_facts.h"
 #include "engine/render/boards/chosen_values.h"
+#include "engine/trace/losses.h"
 
 #include <map>
 #include <optional>
@@ -48,6 +49,7 @@ private:
     [[nodiscard]] Entry entryOf(render::StepFact, std::string_view name, NodeId) const;
     [[nodiscard]] Entry entryOf(const analysis::requests::RegressedRead&) const;
     void add(Entry);
+    void addLostWrites(DecisiveSteps&, Instant from, Instant to) const;
     void bindTexts(const std::vector<std::size_t>& indices, const trace::StateSource*) const;
 
     const analysis::requests::RequestAnalysis* m_analysis;
@@ -62,6 +64,9 @@ private:
     /// The index of the entry that takes a rule's next repeat.
     std::map<std::string_view, std::size_t> m_repeated;
     mutable std::map<std::size_t, EntryTexts> m_texts; ///< by the index of the entry
+    /// The lost writes, which a later step can restore, and the list from which they were made.
+    mutable std::vector<render::StepFact> m_lostWrites;
+    mutable std::vector<trace::WriteLoss> m_losses;
 };
 
 } // namespace lightcone::explain::episodes

@@ -16,7 +16,7 @@ struct DecisiveStep
     Instant at{};
     Instant lastAt{}; ///< the time of the last repeat
     NodeId node{};
-    std::string name{}; ///< the rule's name, "chosen" or "readGoesBack"
+    std::string name{}; ///< the rule's name, "chosen", "lostWrite" or "readGoesBack"
     node::Decision decision = node::Decision::Usual;
     std::uint64_t count = 1; ///< under load, the repeats of a rule are folded into the first
     render::BoundTemplate sentence{};

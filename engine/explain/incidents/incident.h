@@ -110,6 +110,7 @@ struct Incident
     bool isSimulated = false;
     /// True for a closed-loop load, which sends fewer requests to a slow cluster.
     bool hasClosedLoad = false;
+    bool isWithoutLoad = false; ///< true if the run has only the requests that a user sent
 
     Impact impact{};
     std::vector<analysis::requests::Outage> outages{};

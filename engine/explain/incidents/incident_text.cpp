@@ -80,24 +80,35 @@ public:
         const auto to = timeText(stall != nullptr ? stall->to : m_incident.worstTo);
         text.when =
             from == to ? from : formatPattern("{from} to {to}", {{"from", from}, {"to", to}});
-        setVisibility(text.lines, to, mechanism.namesCause);
+        setVisibility(text.lines, to, mechanism);
         return text;
     }
 
 private:
     /// Decides which rows are folded away. Violations stay visible. Faults and load changes also
-    /// stay visible if no sentence of the summary names a cause.
+    /// stay visible if no sentence of the summary names a cause. Without a load, each fault is part
+    /// of the story that the decisive steps tell, and stays visible unless the summary names it.
     void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd,
-                       bool namesCause) const
+                       const MechanismText& mechanism) const
     {
         using Kind = IncidentEvent::Kind;
+        const auto isNamed = [&](const Episode& change) {
+            const auto& named = mechanism.namedFaults;
+            const auto hasNamed = [&](const analysis::requests::FaultIds& ids) {
+                return std::ranges::find_first_of(ids, named) != ids.end();
+            };
+            return std::ranges::contains(named, change.id()) || hasNamed(change.parts)
+                || hasNamed(change.faults);
+        };
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const auto& line = m_incident.lines[i];
             const bool isCause = line.kind <= Kind::LoadFall && !line.isRepetition;
+            const bool isCovered =
+                mechanism.namesCause && (!m_incident.isWithoutLoad || isNamed(line.episode));
             if (line.isImplied || (line.kind == Kind::Recovered && rows[i].time == headlineEnd)) {
                 rows[i].visibility = Visibility::Implied;
             } else if (!isViolation(line.episode) && !isRollbackLoss(line.episode)
-                       && (namesCause || !isCause)) {
+                       && (isCovered || !isCause)) {
                 rows[i].visibility = Visibility::Folded;
             }
         }

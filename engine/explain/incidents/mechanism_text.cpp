@@ -38,7 +38,7 @@ public:
         MechanismText text;
         auto others = std::span(m_incident.stalls);
         others = others.first(std::min(others.size(), maxStalls));
-        analysis::requests::FaultIds namedFaults;
+        auto& namedFaults = text.namedFaults;
         if (m_incident.isLedByStall) {
             const auto& main = others.front();
             others = others.subspan(1);

@@ -154,6 +154,10 @@ private:
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
+        incident.isWithoutLoad = m_source.seesStart && m_source.seesCauses && !m_source.hasWorkload
+            && std::ranges::none_of(*m_loads, [&](const LoadChange& each) {
+                                     return each.line.at <= interval.to;
+                                 });
         const auto harmed = addFigures(incident);
         addEventsAndSuspects(incident, m_facts, m_episodeLog, *m_loads, next);
         addEnd(incident, interval);

@@ -47,9 +47,11 @@ std::vector<std::vector<const episodes::DecisiveStep*>>
 stepsAroundEntries(std::span<const RunOutline::Entry> entries, const episodes::DecisiveSteps& steps)
 {
     std::vector<EventId> reported;
+    std::vector<EventId> losses;
     for (const auto& entry : entries) {
         if (const auto* episode = std::get_if<episodes::Episode>(&entry)) {
             reported.push_back(stepInTitleOf(*episode));
+            losses.push_back(episode->is(EpisodeType::LostWrite) ? episode->event : EventId{});
         }
     }
     std::vector<std::vector<const episodes::DecisiveStep*>> gaps(entries.size() + 1);
@@ -63,7 +65,7 @@ stepsAroundEntries(std::span<const RunOutline::Entry> entries, const episodes::D
         if (title != reported.end() && step.decision != node::Decision::Loss && step.count == 1) {
             // The title stands for one fact. A further fact of the same step keeps its line.
             reported.erase(title);
-        } else {
+        } else if (step.name != "lostWrite" || !std::ranges::contains(losses, step.event)) {
             gaps[next].push_back(&step);
         }
     }

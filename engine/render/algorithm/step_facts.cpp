@@ -1,13 +1,16 @@
 #include "engine/render/algorithm/step_facts.h"
 
+#include "engine/analysis/requests/mark_index.h"
 #include "engine/render/boards/chosen_values.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/trace/card_evaluator.h"
+#include "engine/trace/losses.h"
 #include "engine/trace/marks.h"
 
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 
 namespace lightcone::render {
 namespace {
@@ -42,6 +45,39 @@ void addChosenValues(std::vector<StepFact>& facts, const trace::Trace& trace, Ev
     std::ranges::stable_sort(facts, {}, &StepFact::event);
 }
 
+void addLostWrites(std::vector<StepFact>& facts, const trace::Trace& trace, EventId first,
+                   EventId last)
+{
+    std::ranges::move(lostWritesBetween(trace, first, last), std::back_inserter(facts));
+    std::ranges::stable_sort(facts, {}, &StepFact::event);
+}
+
+/// Returns the requests of the lost writes, oldest first, as far as they are shortly before the
+/// loss.
+TemplateValue requestsOfLoss(const trace::Trace& trace, const trace::WriteLoss& loss)
+{
+    constexpr std::uint64_t maxSearched = 100'000;
+    std::set<RequestId> missing;
+    for (const auto id : loss.writes) {
+        missing.insert(analysis::requests::traceRequestId(id, trace.about()));
+    }
+    TemplateValue writes{.count = missing.size()};
+    std::vector<EventId> requests;
+    for (auto id = loss.at; id && !missing.empty() && loss.at.value - id.value < maxSearched;
+         --id.value) {
+        const auto& event = trace[id];
+        if (event.kind == trace::Kind::Request && event.payload
+            && missing.erase(event.request) != 0) {
+            requests.push_back(id);
+        }
+    }
+    for (; !requests.empty() && writes.items.size() < TemplateValue::maxItems;
+         requests.pop_back()) {
+        writes.items.push_back(trace[requests.back()].payload->describe());
+    }
+    return writes;
+}
+
 /// Shortens a list of decisive facts to what a title can name, and puts the losses first. Two facts
 /// are both named. Of more, the first use of each rule stands for the rule's other uses.
 std::vector<StepFact> namedAmong(std::vector<StepFact> facts)
@@ -50,8 +86,10 @@ std::vector<StepFact> namedAmong(std::vector<StepFact> facts)
     if (facts.size() > 2) {
         std::vector<StepFact> distinct;
         for (auto& fact : facts) {
-            const auto same = std::ranges::find(distinct, fact.rule.row,
-                                                [](const auto& each) { return each.rule.row; });
+            const auto same = std::ranges::find_if(distinct, [&](const StepFact& each) {
+                return each.rule.row == fact.rule.row
+                    && each.texts.sentence.pattern == fact.texts.sentence.pattern;
+            });
             if (same != distinct.end()) {
                 ++same->similar;
             } else {
@@ -142,6 +180,28 @@ StepFact factOfChosenValue(const trace::RunInfo& about, const ChosenFact& chosen
     return {chosen.event, {.rank = node::Rank::Decisive, .isCore = true}, {sentence, label}};
 }
 
+std::vector<StepFact> lostWritesBetween(const trace::Trace& trace, EventId first, EventId last)
+{
+    std::vector<StepFact> facts;
+    for (const auto& loss : trace.losses().upTo(std::min(last, EventId(trace.size())))) {
+        if (!loss.at || loss.at < first) {
+            continue;
+        }
+        const auto writes = requestsOfLoss(trace, loss);
+        const std::size_t alternative = writes.items.empty() ? 2 : writes.count > 1 ? 1 : 0;
+        const BoundTemplate sentence{"The acknowledged write {writes} is lost. | "
+                                     "The acknowledged writes {writes} are lost. | "
+                                     "Acknowledged writes are lost.",
+                                     {{"writes", writes}},
+                                     alternative};
+        facts.push_back(
+            {loss.at,
+             {.rank = node::Rank::Decisive, .decision = node::Decision::Loss, .isCore = true},
+             {sentence, {"write lost"}}});
+    }
+    return facts;
+}
+
 std::vector<StepFact> mainFactsBetween(const trace::Trace& trace, EventId first, EventId last,
                                        const Vocabulary& vocabulary)
 {
@@ -162,8 +222,11 @@ std::vector<StepFact> mainFactsBetween(const trace::Trace& trace, EventId first,
         }
     });
     // A lesson that hides the board's conclusions leaves them to the student.
-    if (hasSync && stagingOf(vocabulary).shows("conclusions")) {
-        addChosenValues(decisive, trace, first, last);
+    if (stagingOf(vocabulary).shows("conclusions")) {
+        addLostWrites(decisive, trace, first, last);
+        if (hasSync) {
+            addChosenValues(decisive, trace, first, last);
+        }
     }
     return decisive.empty() && highest ? std::vector{*highest} : namedAmong(std::move(decisive));
 }
@@ -197,6 +260,7 @@ std::vector<StepFact> decisiveRulesBetween(const trace::Trace& trace, EventId fi
 std::vector<StepFact> decisiveFactsBetween(const trace::Trace& trace, EventId first, EventId last)
 {
     auto facts = decisiveRulesBetween(trace, first, last, node::Decision::Usual);
+    addLostWrites(facts, trace, first, last);
     addChosenValues(facts, trace, first, last);
     return facts;
 }

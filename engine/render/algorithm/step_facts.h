@@ -29,6 +29,9 @@ struct StepFact
 
 StepFact factOfChosenValue(const trace::RunInfo&, const ChosenFact&);
 
+/// Returns a fact for each loss of acknowledged writes that becomes final among the events.
+std::vector<StepFact> lostWritesBetween(const trace::Trace&, EventId first, EventId last);
+
 /// Returns the facts that name the events: the decisive facts, a loss first, or else the one rule
 /// with the highest rank. Returns none if no step among the events has marked a rule.
 std::vector<StepFact> mainFactsBetween(const trace::Trace&, EventId first, EventId last,

@@ -74,6 +74,34 @@ TEST(DecisiveSteps, TellAReadThatGoesBackAlthoughItIsNotStale)
     EXPECT_THAT(run.story.stale, testing::IsEmpty());
 }
 
+TEST(DecisiveSteps, AFailoverNamesTheAcknowledgedWriteThatItLoses)
+{
+    const ReportedRun run("cluster replication strategy=async\nrun 100ms\ncut n1 n2\ncut n1 n3\n"
+                          "request put x 1 to n1\nuntil replied\ncrash n1\nrun 1s\n");
+    const auto& steps = run.story.decisions.listed;
+    const auto loss = std::ranges::find(steps, "lostWrite", &DecisiveStep::name);
+    ASSERT_NE(loss, steps.end());
+    EXPECT_THAT(textOf(*loss, run.trace().about(), {}), HasSubstr("x=1"));
+    EXPECT_THAT(session::latestHeadline({run.trace(), nullptr, loss->event, {}}).title,
+                testing::ContainsRegex("^[^.]*x=1"));
+}
+
+TEST(DecisiveSteps, WithoutALoadNoFaultIsFoldedAway)
+{
+    const ReportedRun run("cluster raft nodes=3\nrequest campaign to n1\nrun 100ms\n"
+                          "isolate n1\nrequest put x 1 to n1\nrun 150ms\nclock n3 drift=0.01\n"
+                          "run 1s\n");
+    ASSERT_EQ(run.incidents.size(), 1U);
+    const auto& incident = run.incidents.front();
+    const auto text = textOf(incident, run.trace().about(), {});
+    const auto clock = std::ranges::find_if(incident.lines, [](const IncidentEvent& line) {
+        return line.episode.is(episodes::EpisodeType::Clock);
+    });
+    ASSERT_NE(clock, incident.lines.end());
+    EXPECT_TRUE(
+        text.lines.at(static_cast<std::size_t>(clock - incident.lines.begin())).isVisible(false));
+}
+
 TEST(DecisiveSteps, NoReadOfALinearizableStoreGoesBack)
 {
     const ReportedRun run("cluster raft clients=8\nload rate=200/s keys=2\nrun 1s\n"

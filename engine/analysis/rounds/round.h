@@ -41,7 +41,7 @@ struct Round
     std::size_t quorum = 0; ///< 0 if no number is known
     /// In order. Includes the node's own vote, and the replies of stand-ins, which are no voters.
     std::vector<Reply> replies{};
-    std::vector<NodeId> refusers{}; ///< sorted; only for RoundOutcome::Refused
+    std::vector<NodeId> refusers{}; ///< sorted; for RoundOutcome::Refused, and without marks
     /// True if another node had a round of this kind open at the same time, or with the same title.
     bool hasRival = false;
 

@@ -61,12 +61,17 @@ EventId sendOfArrival(const trace::Trace& trace, EventId arrival)
     return id && trace[id].kind == Kind::Send ? id : EventId{};
 }
 
+bool isRefusal(const trace::Trace& trace, EventId reply)
+{
+    const auto reason = trace.reasons().find(trace[reply].cause);
+    return reason && reason->kind == node::Reason::Kind::Refuses;
+}
+
 bool receivesRefusal(const trace::Trace& trace, EventId step, const Round& round)
 {
     const auto reply = trace[step].node == round.node ? sendOfArrival(trace, step) : EventId{};
     const auto request = reply ? requestOfReply(trace, reply) : EventId{};
-    const auto reason = request ? trace.reasons().find(trace[reply].cause) : std::nullopt;
-    return reason && reason->kind == node::Reason::Kind::Refuses && asksFor(trace, request, round);
+    return request && isRefusal(trace, reply) && asksFor(trace, request, round);
 }
 
 /// Returns the peers whose refusals ended a round that was not won; none if the round ended for
@@ -224,6 +229,10 @@ void RoundMessages::countUnmarkedReply(EventId arrival)
         if (round.card == nullptr && round.node == event.node
             && !std::ranges::contains(round.replies, event.peer, &Round::Reply::peer)) {
             round.replies.push_back({event.peer, arrival});
+            if (isRefusal(m_trace, sendOfArrival(m_trace, arrival))) {
+                round.refusers.insert(std::ranges::upper_bound(round.refusers, event.peer),
+                                      event.peer);
+            }
         }
     }
 }

@@ -337,6 +337,12 @@ private:
             memory = "forgotten";
         }
         const auto rect = rectOf(row, lane, Locks);
+        if (!memory.empty() && shows(Decision)) {
+            // The text is about the decision, although it stands in the column of the locks.
+            const double y = rect.centre().y;
+            m_context.drawing.add(
+                LineItem{{rect.x - gap, y}, {rect.x + 1, y}, {ColorRole::Muted, 1}});
+        }
         m_context.drawText({{rect.x + 4, rect.centre().y + 4},
                             m_vocabulary.translate(memory),
                             part.open ? ColorRole::Cursor : ColorRole::Muted,

@@ -1,9 +1,11 @@
 #include "engine/render/diagram/diagram_builder.h"
 
+#include "engine/render/algorithm/step_rules.h"
 #include "engine/render/diagram/diagram_builder_parts.h"
 #include "engine/render/diagram/diagram_emphasis.h"
 #include "engine/render/diagram/round_labels.h"
 #include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/sentence.h"
 #include "engine/render/timeline/timeline_frame.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
@@ -398,6 +400,9 @@ void DiagramBuilder::addRounds()
                                                                      : ColorRole::Muted;
         shown.prominence = round.begin > at ? Prominence::Faint : Prominence::Normal;
     }
+    if (!m_vocabulary.staging) {
+        captionByEffects(at);
+    }
     for (auto& arrow : m_diagram.arrows) {
         for (const auto index : arrow.rounds) {
             auto& round = m_diagram.rounds[index];
@@ -407,6 +412,31 @@ void DiagramBuilder::addRounds()
             // A hidden step has no box, so the round begins where its first arrow does.
             if (!round.step && round.begin >= m_selection.events.front()) {
                 round.step = arrow.source;
+            }
+        }
+    }
+}
+
+/// A round without marks has no quorum to report. If one of its messages has caused an unusual
+/// decision up to `last`, such as the repair of a log, that decision becomes the caption.
+void DiagramBuilder::captionByEffects(EventId last)
+{
+    std::map<std::size_t, node::Decision> named; // by round
+    for (const auto& arrow : m_diagram.arrows) {
+        const auto* step = arrow.target ? &m_diagram.steps[*arrow.target] : nullptr;
+        if (step == nullptr || step->event > last || !hasLabel(*step) || arrow.rounds.empty()
+            || m_diagram.rounds[arrow.rounds.front()].isMarked) {
+            continue;
+        }
+        const auto& text = *std::ranges::find_if(
+            step->texts, [](const StepText& each) { return each.kind != StepText::Kind::Stamp; });
+        auto& highest =
+            named.try_emplace(arrow.rounds.front(), node::Decision::Usual).first->second;
+        for (const auto& rule : rulesOfStep(m_trace, step->event)) {
+            if (rule.decision > highest) {
+                highest = rule.decision;
+                m_diagram.rounds[arrow.rounds.front()].result = noteWithNodeName(
+                    m_renamed ? *m_renamed : m_trace.about(), m_trace[step->event].node, text.text);
             }
         }
     }

@@ -45,6 +45,7 @@ private:
     void addLandmark(EventId id);
     void markLostWrites(EventId crash);
     void addRounds();
+    void captionByEffects(EventId last);
     void fadeAfterCursor();
 
     // Messages and client operations: diagram_messages.cpp

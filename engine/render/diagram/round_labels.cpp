@@ -100,6 +100,9 @@ public:
     [[nodiscard]] std::string whileOpen() const
     {
         if (m_round.card == nullptr) {
+            if (auto refusal = whenRefused(); !refusal.empty()) {
+                return refusal;
+            }
             // The protocol has not declared this round, so it may expect no replies.
             return m_counted.empty() ? fill("{node} sends to {peers}", m_round.voters)
                 : m_counted.size() == m_round.voters.size() ? fill("{peers} reply to {node}")
@@ -126,8 +129,14 @@ public:
 
     [[nodiscard]] std::string whenRefused() const
     {
-        return fill(m_round.refusers.size() == 1 ? "{peers} refuses" : "{peers} refuse",
-                    m_round.refusers);
+        // An unmarked round counts a refusal as a reply, which says whether it has arrived yet.
+        auto refusers = m_round.refusers;
+        std::erase_if(refusers, [this](NodeId node) {
+            return m_round.card == nullptr && !std::ranges::contains(m_counted, node);
+        });
+        return refusers.empty()
+            ? std::string()
+            : fill(refusers.size() == 1 ? "{peers} refuses" : "{peers} refuse", refusers);
     }
 
 private:
@@ -224,8 +233,9 @@ std::string roundResultOf(const trace::Trace& trace, const Round& round, EventId
     case RoundOutcome::Refused:
         return caption.whenRefused();
     case RoundOutcome::Abandoned:
-        return caption.fill(caption.lacksReplies() ? "{node} gives up, with {1} of the {2} it needs"
-                                                   : "{node} gives up");
+        // A caption stands where its round begins, so it must not read like an event at that place.
+        return caption.fill(caption.lacksReplies() ? "{node} gets only {1} of the {2} it needs"
+                                                   : "undecided: {node} counts {1} of {3} nodes");
     case RoundOutcome::Interrupted:
         return caption.fill("interrupted: {node} crashes");
     case RoundOutcome::Open:

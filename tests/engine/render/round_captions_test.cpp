@@ -20,15 +20,24 @@ using testing::Not;
 
 std::vector<DiagramRound> roundsOf(const std::string& scenario)
 {
-    const auto trace = test::recordText(scenario).trace;
+    const auto run = test::recordText(scenario);
+    const auto& trace = run.trace;
     std::vector<EventId> events;
     for (std::uint64_t number = 1; number <= trace->size(); ++number) {
         events.emplace_back(number);
     }
+    std::vector<EventId> steps;
+    std::ranges::copy_if(events, std::back_inserter(steps),
+                         [&](EventId id) { return trace::isStep((*trace)[id]); });
+    LogChangeCache changes;
+    changes.read(*trace, *run.states, steps);
     const auto laneOf = [](NodeId node) {
         return std::optional<std::size_t>(isClient(node) ? 0 : node.value);
     };
-    return buildDiagram(*trace, {.events = events, .last = events.back(), .laneOf = laneOf}, {})
+    return buildDiagram(
+               *trace,
+               {.events = events, .last = events.back(), .laneOf = laneOf, .logChanges = &changes},
+               {})
         .rounds;
 }
 
@@ -95,8 +104,30 @@ TEST(RoundCaption, NeverCallsALoggedCommitAbandoned)
         "run 100ms\n";
     EXPECT_THAT(captionsOf(scenario, "Commit T1"),
                 ElementsAre(AllOf(HasSubstr("tm1 crashes"), Not(HasSubstr("abandon")),
-                                  Not(HasSubstr("gives up"))),
+                                  Not(HasSubstr("only"))),
                             HasSubstr("p1 and p2")));
+}
+
+TEST(RoundCaption, SaysWhatAnIsolatedLeaderLackedAndWhatTheRepairDid)
+{
+    const auto rounds = roundsOf(
+        "cluster raft nodes=3 preVote=false clients=2 clientTimeout=10s clientPatience=20s\n"
+        "request campaign to n1\n"
+        "run 50ms\n"
+        "isolate n1\n"
+        "request put x 2 from c1 to n1\n"
+        "run 10ms\n"
+        "request campaign from c2 to n3\n"
+        "run 50ms\n"
+        "request put x 3 from c2 to n3\n"
+        "run 400ms\n"
+        "heal\n"
+        "run 200ms\n");
+    const auto captioned = [](auto matcher) {
+        return testing::Contains(testing::Field(&DiagramRound::result, matcher));
+    };
+    EXPECT_THAT(rounds, captioned(HasSubstr("n1 gets only 1 of the 2")));
+    EXPECT_THAT(rounds, captioned(AllOf(HasSubstr("n1 discards"), HasSubstr("x=2"))));
 }
 
 TEST(RoundTitle, NamesTheOwnersOfRivalsOnly)

@@ -33,10 +33,13 @@ EventId firstEventOfKind(const trace::Trace& trace, trace::Kind kind, EventId fi
     return first <= last ? first : EventId{};
 }
 
-/// Returns the newest loss, or else the newest unusual decision, or else the newest decision.
+/// Returns the newest lost write, or else the newest loss, unusual decision or decision.
 std::optional<render::StepFact> mainDecisionBetween(const trace::Trace& trace, EventId first,
                                                     EventId last)
 {
+    if (auto lost = render::lostWritesBetween(trace, first, last); !lost.empty()) {
+        return std::move(lost.back());
+    }
     for (const auto decision : {node::Decision::Loss, node::Decision::Unusual}) {
         if (auto facts = render::decisiveRulesBetween(trace, first, last, decision);
             !facts.empty()) {

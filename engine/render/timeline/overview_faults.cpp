@@ -34,6 +34,7 @@ struct RowBar
     const ScheduledFault* planned = nullptr;
     std::vector<SpanBar> plannedSegments{};
     std::size_t row = 0;
+    bool isRenewal = false; ///< true if the bar before it in its row has the label
     /// Bars that did not fit into any row, and are drawn as part of this bar.
     std::vector<RowBar> crowd{};
 
@@ -41,6 +42,16 @@ struct RowBar
     {
         return (planned != nullptr && planned->repetition && planned->repetition->times > 1)
             || (!together.empty() && together.front()->occurrences.size() > 1);
+    }
+
+    /// Whether this cut continues the cut before it without a break. A wall that the user draws
+    /// renews the earlier cuts in that way, because a partition would heal them.
+    [[nodiscard]] bool renews(const RowBar& before) const
+    {
+        return series != nullptr && series == before.series && !repeats() && before.crowd.empty()
+            && cutsLinks(together.front()->kind())
+            && range.first == before.range.first + before.range.count
+            && (*spans)[range.first].from == (*spans)[range.first - 1].to;
     }
 
     /// Returns the number of successive faults that are too close to be told apart.
@@ -349,7 +360,21 @@ private:
     {
         std::vector<RowBar> placed;
         std::vector<std::size_t> lastOfRow;
-        for (auto& bar : bars) {
+        const auto renewedRow = [&](const RowBar& bar) {
+            const auto last = std::ranges::find_if(
+                lastOfRow, [&](std::size_t each) { return bar.renews(placed[each]); });
+            return static_cast<std::size_t>(last - lastOfRow.begin());
+        };
+        for (auto next = bars.begin(), together = next; next != bars.end(); ++next) {
+            if (next == together) {
+                // Of the bars that begin together, renewals come first, and so keep their rows.
+                together = std::find_if(
+                    next, bars.end(), [&](const RowBar& each) { return each.from != next->from; });
+                std::stable_partition(next, together, [&](const RowBar& each) {
+                    return renewedRow(each) < lastOfRow.size();
+                });
+            }
+            auto& bar = *next;
             const auto firstRowFreeAt = [&](double x) {
                 const auto free = std::ranges::find_if(
                     lastOfRow, [&](std::size_t last) { return placed[last].to <= x; });
@@ -357,6 +382,10 @@ private:
             };
             bar.row = firstRowFreeAt(bar.from - widthNeededBefore(bar));
             bar.row = bar.row < maxRows ? bar.row : firstRowFreeAt(bar.from);
+            if (const auto row = renewedRow(bar); row < lastOfRow.size()) {
+                bar.row = row;
+                bar.isRenewal = true;
+            }
             if (bar.row == maxRows) {
                 auto& last = placed[lastOfRow.back()];
                 last.to = std::max(last.to, bar.to);
@@ -476,6 +505,9 @@ private:
             }
         }
         m_frame.labels.reserve(rect);
+        if (bar.isRenewal && bar.crowd.empty()) {
+            return;
+        }
         // Only the full label is tried inside the bar here, because a full label next to the bar is
         // better than a shortened label inside.
         const auto& segments = bar.segments.empty() ? bar.plannedSegments : bar.segments;

@@ -129,7 +129,19 @@ TEST(RowsOfFaults, APartitionWithinAnotherCutNamesItsOwnSides)
 {
     const DrawnFaultRows rows("cluster raft nodes=5\nat 1s isolate n5 for 4s\nat 2s partition {n4 "
                               "n3} for 1s\nat 6s stop\n");
-    EXPECT_THAT(rows.summaries(), Contains("n1 n2 n5 | n3 n4 2000-3000"));
+    EXPECT_THAT(rows.summaries(), Contains("n3 n4 are cut off 2000-3000"));
+}
+
+TEST(RowsOfFaults, ACutThatAWallRenewsKeepsItsRowAndIsNamedOnce)
+{
+    const DrawnFaultRows rows("cluster raft nodes=5\nat 1s cut n1 n5\nat 9s partition {n2 n3}\n"
+                              "cut n1 n5\nat 18s stop\n");
+    ASSERT_THAT(rows.summaries(),
+                ElementsAre("the link n1–n5 is cut 1000-9000", "n2 n3 are cut off 9000-",
+                            "the link n1–n5 is cut 9000-"));
+    EXPECT_EQ(rows.bars[2].rect.y, rows.bars[0].rect.y);
+    EXPECT_NE(rows.bars[1].rect.y, rows.bars[0].rect.y);
+    EXPECT_THAT(allTexts(rows.drawing), Contains("the link n1–n5 is cut").Times(1));
 }
 
 TEST(RowsOfFaults, AViolationAtTheEndKeepsItsLabelAfterALongFault)

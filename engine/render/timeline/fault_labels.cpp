@@ -51,6 +51,14 @@ FaultLabels labelsOfSides(const OverviewFrame& frame, const CutLinks& cuts)
                                  {namesInRow(frame.about, *smallest)}),
                 words.translate("partition")};
     }
+    if (cuts.sides.size() == 2) {
+        const auto names = smallest->size() <= 6
+            ? namesInRow(frame.about, *smallest)
+            : fillPlaceholders(words.translate("{} nodes"),
+                               {withThousandsSeparators(smallest->size())});
+        return {fillPlaceholders(words.translate("{} are cut off"), {names}),
+                words.translate("partition")};
+    }
     FaultLabels texts;
     for (const std::size_t maxNamed : {std::size_t{6}, smallest->size(), std::size_t{0}}) {
         auto& text = texts.emplace_back();

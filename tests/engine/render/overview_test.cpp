@@ -102,12 +102,12 @@ TEST(Overview, HasBandsAndOneBarForEachFaultButNoArrow)
 {
     const FreeRun run(troubledRaft);
     const auto drawing = run.whole();
-    EXPECT_THAT(allTexts(drawing), Contains("n1 n2 | n3 n4 n5").Times(1));
+    EXPECT_THAT(allTexts(drawing), Contains("n1 n2 are cut off").Times(1));
     EXPECT_THAT(allTexts(drawing), IsSupersetOf({"leader, term 1", "leader, term 2"}));
     EXPECT_THAT(allTexts(drawing), Not(Contains(HasSubstr("follower"))));
     expectBar(run, drawing, "n3 is down", 4s, 9s);
     expectBar(run, drawing, "crashed", 4s, 9s);
-    expectBar(run, drawing, "n1 n2 | n3 n4 n5", 13s, 20s);
+    expectBar(run, drawing, "n1 n2 are cut off", 13s, 20s);
     EXPECT_LE(barNamed(drawing, "leader, term 1").x + barNamed(drawing, "leader, term 1").width,
               barNamed(drawing, "crashed").x)
         << "a crash ends the role";

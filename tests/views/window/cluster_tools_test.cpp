@@ -200,6 +200,27 @@ TEST_F(ClusterTools, HoveringPreviewsAChoiceAndADoubleClickTakesOnlyThatOne)
     EXPECT_EQ(cutDirections(), 0);
 }
 
+TEST_F(ClusterTools, TheFirstTapOnATimerPreviewsItAndTheSecondFiresIt)
+{
+    beginStepping("raft nodes=5 preVote=false");
+    const auto* screen = QTest::createTouchDevice();
+    const auto at = placeOfNumber(HitTarget::Kind::Choice, 3);
+    const auto tap = [&] {
+        for (const auto type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease}) {
+            QMouseEvent event(type, at, nodes().mapToGlobal(at), Qt::LeftButton, {}, {}, screen);
+            QCoreApplication::sendEvent(&nodes(), &event);
+        }
+        settle();
+    };
+    tap();
+    const auto previewed = *stepper().state().selectedEntry();
+    EXPECT_EQ(previewed.number, 3U);
+    EXPECT_THAT(run().state()->flights, testing::IsEmpty());
+    tap();
+    ASSERT_EQ(run().state()->flights.size(), 4U);
+    EXPECT_EQ(run().state()->flights[0].from, previewed.choice.node);
+}
+
 TEST_F(ClusterTools, InSlowMotionAMessageGetsAFrameBetweenTwoOfTheRun)
 {
     openCluster("cluster raft nodes=3 latency=10ms\n");

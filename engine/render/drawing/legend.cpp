@@ -29,9 +29,8 @@ constexpr double minColumn = 300; ///< a column's width before it is enlarged
 class LegendSampleBuilder
 {
 public:
-    LegendSampleBuilder(std::vector<LegendEntry>& entries, const TextMeasure& measure)
+    explicit LegendSampleBuilder(std::vector<LegendEntry>& entries)
         : m_entries(entries)
-        , m_measure(measure)
     {
     }
 
@@ -88,7 +87,6 @@ public:
 
 private:
     std::vector<LegendEntry>& m_entries;
-    const TextMeasure& m_measure;
 };
 
 /// Returns the names of the roles whose cards have a thick border, such as "candidate, leader".
@@ -216,11 +214,10 @@ void explainGuesses(LegendSampleBuilder& samples, const trace::RunInfo& about,
 
 } // namespace
 
-std::vector<LegendEntry> legendEntries(const trace::RunInfo& about, const LegendTexts& words,
-                                       const TextMeasure& measure)
+std::vector<LegendEntry> legendEntries(const trace::RunInfo& about, const LegendTexts& words)
 {
     std::vector<LegendEntry> entries;
-    LegendSampleBuilder samples(entries, measure);
+    LegendSampleBuilder samples(entries);
     if (about.card.state && about.card.state->kind == ShapeKind::Record) {
         explainCards(samples, about.card, words);
     }

@@ -54,8 +54,7 @@ constexpr double legendSampleWidth = 84;
 constexpr double legendSampleHeight = 26;
 
 /// Returns an entry for each symbol that the topology of this protocol can show.
-std::vector<LegendEntry> legendEntries(const trace::RunInfo&, const LegendTexts&,
-                                       const TextMeasure&);
+std::vector<LegendEntry> legendEntries(const trace::RunInfo&, const LegendTexts&);
 
 /// Draws the legend in as many columns as fit the width. `scale` enlarges samples and fonts. The
 /// height follows from the content.

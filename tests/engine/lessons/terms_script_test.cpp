@@ -132,7 +132,7 @@ private:
         // The window translates the legend's sentences.
         if (text != nullptr && !m_inChinese && stagingOf(words).nodesPicture) {
             for (const auto& entry :
-                 legendEntries(lesson.recording.trace->about(), {.terms = words}, SvgMeasure())) {
+                 legendEntries(lesson.recording.trace->about(), {.terms = words})) {
                 drawn.insert(entry.text + " (legend)");
             }
         }

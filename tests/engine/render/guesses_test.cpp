@@ -98,8 +98,7 @@ protected:
     [[nodiscard]] std::vector<std::string> legendTexts() const
     {
         std::vector<std::string> texts;
-        for (const auto& entry :
-             legendEntries(author.trace()->about(), {}, sample::FixedMeasure())) {
+        for (const auto& entry : legendEntries(author.trace()->about(), {})) {
             texts.push_back(entry.text);
         }
         return texts;

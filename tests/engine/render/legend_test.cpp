@@ -26,7 +26,7 @@ TEST(Legend, ExplainsWhatThisProtocolShowsInItsOwnTerms)
     auto about = sample::about(5);
     about.card.timers = {"election"};
     const LegendTexts words;
-    const auto texts = textsOf(legendEntries(about, words, FixedMeasure()));
+    const auto texts = textsOf(legendEntries(about, words));
     const auto has = [&](const std::string& text) { return std::ranges::count(texts, text) == 1; };
     EXPECT_TRUE(has("Filled, or with a thick border: candidate, leader"));
     EXPECT_TRUE(has("The node's term"));
@@ -41,7 +41,7 @@ TEST(Legend, SamplesStayInTheirBoxes)
 {
     auto about = sample::about(5);
     about.card.timers = {"election"};
-    for (const auto& entry : legendEntries(about, {}, FixedMeasure())) {
+    for (const auto& entry : legendEntries(about, {})) {
         EXPECT_FALSE(entry.sample.items.empty()) << entry.text;
         for (const auto& item : entry.sample.items) {
             if (const auto* rect = std::get_if<RectItem>(&item.shape)) {
@@ -57,7 +57,7 @@ TEST(Legend, SamplesStayInTheirBoxes)
 TEST(Legend, UsesColumnsWhereThereIsRoom)
 {
     const FixedMeasure measure;
-    const auto entries = legendEntries(sample::about(5), {}, measure);
+    const auto entries = legendEntries(sample::about(5), {});
     const auto narrow = drawLegend(entries, 320, 1, measure);
     const auto wide = drawLegend(entries, 960, 1, measure);
     const auto large = drawLegend(entries, 960, 2, measure);

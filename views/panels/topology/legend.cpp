@@ -44,7 +44,7 @@ void Legend::arrange()
     auto translated = translatedTexts();
     common::run::EventFormatter::translateVocabulary(translated.terms, m_about->card.id);
     translated.terms = translated.terms.withStaging(m_staging);
-    m_entries = render::legendEntries(*m_about, translated, *m_measure);
+    m_entries = render::legendEntries(*m_about, translated);
     QStringList texts;
     for (const auto& entry : m_entries) {
         texts << QString::fromStdString(entry.text);

@@ -218,9 +218,9 @@ TEST(StageLines, KeepHiddenTermsOutOfTheLegend)
     StagedStory story(stagedStory("hide roles\nhide fields\nhide timers heartbeats"));
     const auto legendWith = [&](const render::StagingPtr& staging) {
         std::string all;
-        for (const auto& entry : render::legendEntries(
-                 story.recording.trace->about(),
-                 {.terms = render::Vocabulary().withStaging(staging)}, render::SvgMeasure())) {
+        for (const auto& entry :
+             render::legendEntries(story.recording.trace->about(),
+                                   {.terms = render::Vocabulary().withStaging(staging)})) {
             all += entry.text + "\n";
         }
         return all;

@@ -102,8 +102,15 @@ std::vector<Stall> StallTracker::stallsAt(Instant now, std::vector<Stall> shownB
             model.running().empty() && std::ranges::all_of(latest.requests, [&](auto number) {
                 return model.all()[number].outcome == requests::Outcome::Succeeded;
             });
-        latest.open =
-            latest.open || (!latest.isShownByStates && !isOver && now - latest.to <= slowAfter);
+        // A node that is down waits no longer, although its clients do.
+        const auto isDown = [&](NodeId node) {
+            return !m_analysis->conditions()
+                        .during(now, now, requests::FaultCondition::Kind::Down, node)
+                        .empty();
+        };
+        const bool hasCrashed = !latest.nodes.empty() && std::ranges::all_of(latest.nodes, isDown);
+        latest.open = latest.open
+            || (!latest.isShownByStates && !isOver && !hasCrashed && now - latest.to <= slowAfter);
         std::ranges::move(list, std::back_inserter(all));
     }
     std::ranges::stable_sort(all, {}, &Stall::from);

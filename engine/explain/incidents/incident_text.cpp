@@ -80,35 +80,25 @@ public:
         const auto to = timeText(stall != nullptr ? stall->to : m_incident.worstTo);
         text.when =
             from == to ? from : formatPattern("{from} to {to}", {{"from", from}, {"to", to}});
-        setVisibility(text.lines, to, mechanism);
+        setVisibility(text.lines, to, mechanism.namesCause);
         return text;
     }
 
 private:
     /// Decides which rows are folded away. Violations stay visible. Faults and load changes also
-    /// stay visible if no sentence of the summary names a cause. Without a load, each fault is part
-    /// of the story that the decisive steps tell, and stays visible unless the summary names it.
+    /// stay visible if no sentence of the summary names a cause, and in a run without a load, whose
+    /// decisive steps make no sense without them.
     void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd,
-                       const MechanismText& mechanism) const
+                       bool namesCause) const
     {
         using Kind = IncidentEvent::Kind;
-        const auto isNamed = [&](const Episode& change) {
-            const auto& named = mechanism.namedFaults;
-            const auto hasNamed = [&](const analysis::requests::FaultIds& ids) {
-                return std::ranges::find_first_of(ids, named) != ids.end();
-            };
-            return std::ranges::contains(named, change.id()) || hasNamed(change.parts)
-                || hasNamed(change.faults);
-        };
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const auto& line = m_incident.lines[i];
             const bool isCause = line.kind <= Kind::LoadFall && !line.isRepetition;
-            const bool isCovered =
-                mechanism.namesCause && (!m_incident.isWithoutLoad || isNamed(line.episode));
             if (line.isImplied || (line.kind == Kind::Recovered && rows[i].time == headlineEnd)) {
                 rows[i].visibility = Visibility::Implied;
             } else if (!isViolation(line.episode) && !isRollbackLoss(line.episode)
-                       && (isCovered || !isCause)) {
+                       && ((namesCause && !m_incident.isWithoutLoad) || !isCause)) {
                 rows[i].visibility = Visibility::Folded;
             }
         }

@@ -38,7 +38,7 @@ public:
         MechanismText text;
         auto others = std::span(m_incident.stalls);
         others = others.first(std::min(others.size(), maxStalls));
-        auto& namedFaults = text.namedFaults;
+        analysis::requests::FaultIds namedFaults;
         if (m_incident.isLedByStall) {
             const auto& main = others.front();
             others = others.subspan(1);

@@ -11,7 +11,6 @@ struct MechanismText
     std::vector<std::string> why{}; ///< the cause, and then a sentence for each further stall
     std::vector<std::string> ending{};
     bool namesCause = false; ///< true if `why` names a fault or an increase of the load
-    analysis::requests::FaultIds namedFaults{};
 };
 
 /// `rows` are the texts of the incident's lines.

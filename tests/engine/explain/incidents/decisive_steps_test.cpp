@@ -76,7 +76,7 @@ TEST(DecisiveSteps, TellAReadThatGoesBackAlthoughItIsNotStale)
 
 TEST(DecisiveSteps, AFailoverNamesTheAcknowledgedWriteThatItLoses)
 {
-    const ReportedRun run("cluster replication strategy=async\nrun 100ms\ncut n1 n2\ncut n1 n3\n"
+    const ReportedRun run("cluster replication acknowledge=async\nrun 100ms\ncut n1 n2\ncut n1 n3\n"
                           "request put x 1 to n1\nuntil replied\ncrash n1\nrun 1s\n");
     const auto& steps = run.story.decisions.listed;
     const auto loss = std::ranges::find(steps, "lostWrite", &DecisiveStep::name);
@@ -86,20 +86,24 @@ TEST(DecisiveSteps, AFailoverNamesTheAcknowledgedWriteThatItLoses)
                 testing::ContainsRegex("^[^.]*x=1"));
 }
 
-TEST(DecisiveSteps, WithoutALoadNoFaultIsFoldedAway)
+TEST(DecisiveSteps, WithoutALoadACrashIsListedAndEndsTheWaitOfItsNode)
 {
-    const ReportedRun run("cluster raft nodes=3\nrequest campaign to n1\nrun 100ms\n"
-                          "isolate n1\nrequest put x 1 to n1\nrun 150ms\nclock n3 drift=0.01\n"
-                          "run 1s\n");
+    const ReportedRun run("cluster paxos mode=single nodes=3 clients=2\nrule drop Accepted to n1\n"
+                          "request propose blue from c1 to n1\nrun 300ms\ncrash n1\n"
+                          "request propose green from c2 to n3\nrun 50ms\n");
     ASSERT_EQ(run.incidents.size(), 1U);
     const auto& incident = run.incidents.front();
     const auto text = textOf(incident, run.trace().about(), {});
-    const auto clock = std::ranges::find_if(incident.lines, [](const IncidentEvent& line) {
-        return line.episode.is(episodes::EpisodeType::Clock);
-    });
-    ASSERT_NE(clock, incident.lines.end());
-    EXPECT_TRUE(
-        text.lines.at(static_cast<std::size_t>(clock - incident.lines.begin())).isVisible(false));
+    std::size_t changes = 0;
+    for (std::size_t i = 0; i < incident.lines.size(); ++i) {
+        changes +=
+            incident.lines[i].kind == IncidentEvent::Kind::Change && text.lines[i].isVisible(false)
+            ? 1
+            : 0;
+    }
+    EXPECT_EQ(changes, 2U);
+    EXPECT_THAT(incident.stalls.at(0).stall.nodes, ElementsAre(NodeId(1)));
+    EXPECT_FALSE(incident.stalls.at(0).stall.open);
 }
 
 TEST(DecisiveSteps, NoReadOfALinearizableStoreGoesBack)

@@ -318,8 +318,11 @@ private:
             const auto end = eventOfStep(endOfRow(number));
             for (std::size_t i = 0; other != lane && i < theirs.size() && theirs[i].event < end;
                  ++i) {
+                // A restart first records the old role again, and then the new one.
+                const bool isReplaced =
+                    i + 1 < theirs.size() && theirs[i + 1].event == theirs[i].event;
                 hasRival = hasRival
-                    || (leads(theirs.subspan(i)) && theirs[i].role == state.role
+                    || (!isReplaced && leads(theirs.subspan(i)) && theirs[i].role == state.role
                         && theirs[i].epoch != state.epoch);
             }
         }

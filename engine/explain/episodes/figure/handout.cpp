@@ -6,6 +6,7 @@
 #include "engine/language/phrases.h"
 #include "engine/render/algorithm/step_facts.h"
 #include "engine/render/boards/board.h"
+#include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/page.h"
 #include "engine/render/drawing/svg.h"
@@ -96,7 +97,8 @@ std::string subtitleOf(const trace::RunInfo& about, const std::string& title,
     const auto protocol = vocabulary.translate(about.card.title);
     std::string text;
     if (protocol != title
-        && !ascii::lowerCase(variant).contains(ascii::lowerCase(about.card.title))) {
+        && !ascii::lowerCase(render::shortForm(variant))
+                .ends_with(ascii::lowerCase(about.card.title))) {
         text += protocol + " · ";
     }
     if (!variant.empty()) {

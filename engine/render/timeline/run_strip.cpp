@@ -61,11 +61,6 @@ RunStrip drawRunStrip(const OverviewIndex& index, const TimeScale& scale,
     strip.faultList = index.faults();
     for (auto& drawn : rows.bars) {
         auto& bar = strip.bars.emplace_back(StripBar{std::move(drawn)});
-        // Below two rows of faults, a label of the responses would be a third row of red text.
-        if (bar.rect.y > RunStrip::faultsTop) {
-            frame.labels.reserve(
-                {bar.rect.x, bar.rect.y, bar.rect.width, RunStrip::responsesTop - 2 - bar.rect.y});
-        }
         if (const auto* fault = strip.faultList->find(bar.fault)) {
             readSimulatedFault(bar, *fault, index.model());
         }

@@ -194,6 +194,9 @@ void FilterBar::goToMatch()
     } else if (m_wanted == Direction::Previous && m_searchedCount >= cursor
                && notEarlier != m_matches.begin()) {
         match = *std::prev(notEarlier);
+    } else if (m_wanted == Direction::Next && cursor >= m_search.targetCount()
+               && !m_matches.empty()) {
+        match = m_matches.front(); // Nothing follows the end, so the rest need not be searched.
     } else if (!isComplete) {
         return;
     } else if (!m_matches.empty()) {

@@ -271,9 +271,10 @@ TEST(Handout, ATimerSoonAfterAFaultHasItsOwnTime)
         ++timer.value;
     }
     const auto time = (*run.trace)[timer].at.time_since_epoch();
-    const auto other = (*run.trace)[timer].node == NodeId(1) ? "n2" : "n1";
-    run = test::recordText(fmt::format("cluster raft nodes=3\nrun {}\ncrash {}\nrun 30ms\n",
-                                       toText(time - std::chrono::milliseconds(20)), other));
+    const auto* other = (*run.trace)[timer].node == NodeId(1) ? "n2" : "n1";
+    run =
+        test::recordText(fmt::format("cluster raft nodes=3\nrun {}\ncrash {}\nrun 30ms\n",
+                                     toScenarioText(time - std::chrono::milliseconds(20)), other));
     EXPECT_THAT(textsOf(run), Contains(trace::durationText(time)));
 }
 

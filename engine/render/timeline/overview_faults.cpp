@@ -478,6 +478,11 @@ private:
             ? ownLabelsOf(bar)
             : FaultLabels{fillPlaceholders(m_frame.vocabulary.translate("{} faults"),
                                            {withThousandsSeparators(count)})};
+        if (m_isEditable && count == 2 && bar.crowd.size() == 1) {
+            labels.insert(labels.begin(),
+                          shortForm(ownLabelsOf(bar).front()) + ", "
+                              + shortForm(ownLabelsOf(bar.crowd.front()).front()));
+        }
         const auto event = bar.spans != nullptr
             ? m_frame.index.effectOf((*bar.spans)[bar.range.first].event)
             : EventId{};

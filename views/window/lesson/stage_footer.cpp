@@ -2,6 +2,7 @@
 
 #include "engine/render/drawing/gauges.h"
 #include "views/common/run/staged_run.h"
+#include "views/common/run/stepping/manual_stepper.h"
 
 #include <QPainter>
 #include <QPointer>
@@ -76,8 +77,19 @@ StageFooter::StageFooter(const common::theme::Theme& theme, common::run::RunView
     connect(&run, &common::run::RunView::stagingChanged, this, &StageFooter::arrange);
     connect(&run, &common::run::RunView::stateChanged, this, &StageFooter::readGauges);
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &StageFooter::readGauges);
+    connect(&stage, &Stage::arranged, this, [this, scale = gaugeScale()]() mutable {
+        if (std::exchange(scale, gaugeScale()) != gaugeScale()) {
+            arrange();
+        }
+    });
     applyTheme();
     arrange();
+}
+
+/// A presented task has its title in large type, and needs the height for its diagram.
+double StageFooter::gaugeScale() const
+{
+    return m_stage.isPresenting() && m_run.stepper().isActive() ? 0.6 : 1;
 }
 
 void StageFooter::applyTheme()
@@ -95,7 +107,7 @@ void StageFooter::arrange()
                                                            : tr("Show everything"));
     m_everything->adjustSize();
     const int height =
-        std::max(m_everything->height(), static_cast<int>(render::gaugeBandHeight(staging)));
+        std::max(m_everything->height(), qRound(gaugeScale() * render::gaugeBandHeight(staging)));
     // The strip would name nodes and use terms that the lesson's stage still hides.
     m_stage.showPictures({.hasUpper = staging.nodesPicture || staging.boardPicture,
                           .hasLower = staging.timelinePicture,
@@ -145,9 +157,11 @@ void StageFooter::paintEvent(QPaintEvent* /*event*/)
         const int left = staging->gaugesBelow > 1 ? 0 : width() - m_everything->x();
         QPainter painter(this);
         painter.translate(left, 0);
-        m_painter->paint(
-            painter,
-            render::drawGaugeBand(m_gauges, *staging, m_everything->x() - left, *m_measure));
+        painter.scale(gaugeScale(), gaugeScale());
+        m_painter->paint(painter,
+                         render::drawGaugeBand(m_gauges, *staging,
+                                               (m_everything->x() - left) / gaugeScale(),
+                                               *m_measure));
     }
 }
 

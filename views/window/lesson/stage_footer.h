@@ -34,6 +34,7 @@ private:
     void arrange();
     void readGauges();
     void fadeOut();
+    [[nodiscard]] double gaugeScale() const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

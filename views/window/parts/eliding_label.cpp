@@ -69,10 +69,13 @@ void ElidingLabel::paintEvent(QPaintEvent* /*event*/)
     painter.setPen(palette().color(foregroundRole()));
     const auto lines = shownLines();
     const int lineHeight = fontMetrics().height();
-    QRect row(0, (height() - lineHeight * static_cast<int>(lines.size())) / 2, width(), lineHeight);
+    // Draw at the baseline. A rectangle would clip the taller glyphs of a fallback font.
+    int baseline =
+        (height() - lineHeight * static_cast<int>(lines.size())) / 2 + fontMetrics().ascent();
     for (const auto& line : lines) {
-        painter.drawText(row, static_cast<int>(alignment()) | Qt::TextSingleLine, line);
-        row.translate(0, row.height());
+        const int spare = width() - fontMetrics().horizontalAdvance(line);
+        painter.drawText(alignment().testFlag(Qt::AlignRight) ? spare : 0, baseline, line);
+        baseline += lineHeight;
     }
 }
 

@@ -28,6 +28,7 @@
 
 #include <array>
 #include <csignal>
+#include <cstdlib>
 #include <iostream>
 
 namespace lightcone::window {
@@ -48,6 +49,21 @@ constexpr int settleTime = 400; ///< the time for views to redraw, in millisecon
     QT_TRANSLATE_NOOP("QPlatformTheme", "Close"),   QT_TRANSLATE_NOOP("QPlatformTheme", "&Yes"),
     QT_TRANSLATE_NOOP("QPlatformTheme", "&No"),     QT_TRANSLATE_NOOP("QPlatformTheme", "Save"),
     QT_TRANSLATE_NOOP("QPlatformTheme", "Discard"),
+};
+
+/// Qt calls exit() when the connection to the display breaks. That would destroy static objects
+/// which the run's threads still use. exit() first destroys the calling thread's own objects, so a
+/// thread-local guard can end the process before that.
+struct EventLoopGuard
+{
+    ~EventLoopGuard()
+    {
+        if (isRunning) {
+            std::_Exit(EXIT_FAILURE);
+        }
+    }
+
+    bool isRunning = false;
 };
 
 void tell(const QString& sentence)
@@ -137,7 +153,11 @@ void DesktopApp::makeWindow()
         m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
         applyScale();
     });
-    connect(m_window.get(), &MainWindow::presentingChanged, this, &DesktopApp::applyScale);
+    connect(m_window.get(), &MainWindow::presentingChanged, this, [this] {
+        // A window that is about to be replaced would show the new layout at the old scale.
+        m_window->setUpdatesEnabled(requestedScale() == m_magnifier.factor());
+        applyScale();
+    });
     m_window->installEventFilter(this);
     auto* files = m_window->findChild<FileCommands*>();
     m_autosave.watch(*files);
@@ -234,7 +254,11 @@ int DesktopApp::run()
     look.start(interruptPollMs);
     m_portal.connectToBus();
     start();
-    return QApplication::exec();
+    thread_local EventLoopGuard guard;
+    guard.isRunning = true;
+    const int status = QApplication::exec();
+    guard.isRunning = false;
+    return status;
 }
 
 void DesktopApp::start()

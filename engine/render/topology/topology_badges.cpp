@@ -35,6 +35,7 @@ public:
         , m_context(canvas.context)
         , m_words(canvas.context.options.vocabulary)
         , m_members(members)
+        , m_linkModels(linkModelsByNode(canvas.context))
     {
     }
 
@@ -245,6 +246,9 @@ private:
         if (!stagingOf(m_words).shows("faults")) {
             return;
         }
+        if (const auto model = m_linkModels.find(node.id); model != m_linkModels.end()) {
+            addBadge(node.id, m_words.translate(model->second), ColorRole::Strong, IconKind::Link);
+        }
         if (!node.disk.empty()) {
             addBadge(node.id, m_words.translate(node.disk), ColorRole::Bad, IconKind::Disk);
         }
@@ -301,6 +305,7 @@ private:
     const CardContext& m_context;
     const Vocabulary& m_words;
     std::span<const ShownMember> m_members;
+    std::map<NodeId, std::string> m_linkModels;
     Drawing m_badges{};
 };
 

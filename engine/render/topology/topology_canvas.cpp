@@ -137,6 +137,10 @@ LinkCanvas::LinkCanvas(Drawing& theDrawing, const CardContext& theContext,
     // A label may touch the border of a card.
     for (const auto& [id, rect] : layout.nodes) {
         occupied.push_back(rect.grown(layout.hasDiscs ? 1 : -2));
+        const auto* node = context.state.node(id);
+        if (!layout.hasDiscs && node != nullptr && node->life == trace::Life::Crashed) {
+            occupied.push_back(Rect{rect.x, rect.y}.grown(8)); // the sign of the crash
+        }
     }
     for (const auto& [id, caption] : layout.captions) {
         occupied.push_back(caption.rect);

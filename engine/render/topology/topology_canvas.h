@@ -95,6 +95,10 @@ void drawPartitionWall(LinkCanvas&, const std::vector<Rect>& regions);
 /// be drawn over the links.
 Drawing drawGroups(LinkCanvas&);
 
+/// Returns the members whose links to all other members have one change, such as "latency 50ms".
+/// Such a member gets one badge instead of a label on each link.
+std::map<NodeId, std::string> linkModelsByNode(const CardContext&);
+
 /// Draws the links and data paths, and marks the links that are cut, slow or lossy.
 void drawLinks(LinkCanvas&, const ClientOperations&);
 

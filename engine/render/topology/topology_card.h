@@ -32,11 +32,17 @@ node::Layout layoutOf(const trace::RunInfo&);
 /// The height reserved for the name of a region, above its cards.
 constexpr double regionHeading = 26;
 
-/// Returns true if the picture is so wide that the clients are on the left. A lesson's clients have
-/// full cards, which need more width.
+/// Returns true if the clients get full cards. A lesson's texts speak of single requests, but a low
+/// picture has no room for such cards.
+inline bool prefersClientCards(const TopologyOptions& options)
+{
+    return options.vocabulary.staging && options.height - options.toolbarHeight >= 280;
+}
+
+/// Returns true if the picture is so wide that the clients are on the left.
 inline bool hasClientsAtLeft(const TopologyOptions& options)
 {
-    const double ratio = options.vocabulary.staging ? 2.1 : 1.6;
+    const double ratio = prefersClientCards(options) ? 2.1 : 1.6;
     return options.width >= ratio * (options.height - options.toolbarHeight);
 }
 

@@ -3,6 +3,7 @@
 #include "engine/render/topology/topology_labels.h"
 #include "engine/render/topology/topology_load.h"
 #include "engine/render/topology/topology_pill.h"
+#include "engine/render/topology/topology_stream.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
@@ -22,9 +23,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t maxLabels = 16; ///< with more labels than this, none would be readable
-constexpr std::size_t maxSingleOnLink = 4; ///< more messages on one link form a stream
 constexpr double farthest = 60; ///< the max distance from a label to its message
-constexpr double dotStep = 4; ///< dots closer than this are merged
 /// With more messages in flight than this, all messages of one type get the same colour.
 constexpr std::size_t maxRead = 200;
 constexpr std::size_t maxEnded = 6;
@@ -51,91 +50,6 @@ double shareOf(const trace::InFlightMessage& flight, Instant now)
     const auto gone = static_cast<double>((now - flight.sent).count());
     return flight.held ? 0.5 : whole > 0 ? std::clamp(gone / whole, 0.0, 1.0) : 1.0;
 }
-
-/// Draws many messages from one node to another as dots along the link. Dots at the same position
-/// are merged, so thousands of messages cost no more than a few hundred.
-class MessageStream
-{
-public:
-    explicit MessageStream(LinkPath wire)
-        : m_wire(std::move(wire))
-        , m_length(m_wire.length())
-        , m_dots(rows * (static_cast<std::size_t>(m_length / dotStep) + 1))
-    {
-    }
-
-    void add(const trace::InFlightMessage& flight, double share, const RequestStatus& status)
-    {
-        const auto row = static_cast<std::size_t>(flight.message.value) % rows;
-        const auto place = static_cast<std::size_t>(share * m_length / dotStep) * rows + row;
-        auto& dot = m_dots[std::min(place, m_dots.size() - 1)];
-        ++m_messages;
-        // A merged dot shows the request with the worst status.
-        if (!dot.message || weight(status) > weight(dot.status)) {
-            dot = {flight.message, share, status};
-        }
-    }
-
-    void draw(LinkCanvas& wiring, NodeId from, NodeId to) const
-    {
-        // Each direction keeps to its right side of the link, so requests and responses do not mix.
-        const Point side{-m_wire.direction().y, m_wire.direction().x};
-        for (std::size_t i = 0; i < m_dots.size(); ++i) {
-            const auto& [message, share, status] = m_dots[i];
-            if (!message) {
-                continue;
-            }
-            const double away = 3.5 + 4 * static_cast<double>(i % rows);
-            auto at = m_wire.at(share);
-            at = {at.x + side.x * away, at.y + side.y * away};
-            const HitTarget target{HitTarget::Kind::Flight, message, from, to};
-            if (status.kind == RequestStatus::Kind::Refused) {
-                addFlightPart(wiring.drawing,
-                              IconItem{IconKind::MessageLost, at, 9, ColorRole::Bad}, target,
-                              FlightPart::Dot);
-                continue;
-            }
-            const double usual = status.color == ColorRole::Bad ? 4.5
-                : status.color == ColorRole::Cursor             ? 3.8
-                                                                : 3.2;
-            const double radius = m_messages <= maxSingleOnLink ? usual * 1.4 : usual;
-            if (m_messages <= maxTailed) {
-                const auto ahead = m_wire.direction();
-                addFlightPart(wiring.drawing,
-                              LineItem{{at.x - ahead.x * 12, at.y - ahead.y * 12},
-                                       at,
-                                       {status.color, 3, Dash::Solid, 0.35}},
-                              target, FlightPart::Tail);
-            }
-            addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, target,
-                          FlightPart::Dot);
-        }
-    }
-
-private:
-    static constexpr std::size_t rows = 3;
-    static constexpr std::size_t maxTailed = 16; ///< more tails would merge into one line
-
-    struct Dot
-    {
-        EventId message{};
-        double share = 0;
-        RequestStatus status{};
-    };
-
-    static int weight(const RequestStatus& status)
-    {
-        return status.kind == RequestStatus::Kind::Refused ? 3
-            : status.color == ColorRole::Bad               ? 2
-            : status.color == ColorRole::Cursor            ? 1
-                                                           : 0;
-    }
-
-    LinkPath m_wire;
-    double m_length;
-    std::vector<Dot> m_dots;
-    std::size_t m_messages = 0;
-};
 
 /// Draws all messages in flight.
 class InFlightPainter
@@ -532,10 +446,11 @@ private:
         const VisibleMessage* carrier; ///< the message beside which the label stands
         bool isHighlighted = false;
         bool isWhole = false; ///< true if the label has the full text
+        bool isSelected = false; ///< true if the user points at the carrier
     };
 
-    /// Returns the groups that get a label, highlighted ones first. Hovering changes no other
-    /// label, so that nothing moves away under the pointer.
+    /// Returns the groups that get a label, the most important ones first. In manual stepping, the
+    /// selected choice carries the label of its broadcast.
     [[nodiscard]] std::vector<LabelGroup>
     labelGroupsOf(const std::vector<VisibleMessage>& messages) const
     {
@@ -554,19 +469,20 @@ private:
         const auto rankOf = [this](const LabelGroup& group) {
             const auto middle = group.carrier->wire.at(0.5);
             return std::tuple(
-                group.isHighlighted, group.carrier->flight->due,
+                group.isSelected, group.isHighlighted, group.carrier->flight->due,
                 std::hypot(middle.x - m_options.width / 2, middle.y - m_options.height / 2));
         };
         std::map<std::pair<NodeId, std::string>, LabelGroup> broadcasts;
         for (const auto& message : messages) {
             const auto& flight = *message.flight;
             const bool isHighlighted = m_highlights.hasMessage(flight.message);
+            const bool isSelected = isHovered(flight) && !m_options.choices.empty();
             const bool tells =
                 !message.isRoutine() || (flight.held && stalled.size() <= maxStalled);
             if (message.style.label.text.empty() || !(isHighlighted || (labelsAll && tells))) {
                 continue;
             }
-            const LabelGroup own{&message, isHighlighted, isHighlighted};
+            const LabelGroup own{&message, isHighlighted, isHighlighted, isSelected};
             auto& group =
                 broadcasts.try_emplace({flight.from, message.style.label.text}, own).first->second;
             if (rankOf(own) > rankOf(group)) {
@@ -575,11 +491,12 @@ private:
         }
         std::vector<LabelGroup> groups;
         for (const auto& [key, group] : broadcasts) {
-            if (group.isHighlighted || broadcasts.size() <= maxLabels) {
+            if (group.isSelected || group.isHighlighted || broadcasts.size() <= maxLabels) {
                 groups.push_back(group);
             }
         }
         std::ranges::stable_partition(groups, &LabelGroup::isHighlighted);
+        std::ranges::stable_partition(groups, &LabelGroup::isSelected);
         return groups;
     }
 
@@ -606,7 +523,7 @@ private:
                 && carrier->style.label.text == hovered->style.label.text;
         };
         if (std::ranges::none_of(drawn, isItsBroadcast)) {
-            drawLabelsOf({{&*hovered, false, true}});
+            drawLabelsOf({{&*hovered, false, m_options.choices.empty(), true}});
         }
     }
 
@@ -632,7 +549,7 @@ private:
                 std::hypot(centre.x - ideal.centre.x, centre.y - ideal.centre.y) < farthest;
             // Among the many dots of manual stepping, a label must stand right beside its own.
             const auto dot = groups[i].carrier->at;
-            if (!m_options.choices.empty() && !groups[i].isWhole
+            if (!m_options.choices.empty() && !groups[i].isHighlighted && !groups[i].isSelected
                 && !(places[i].grown(2 * numberedDotRadius).contains(dot)
                      && m_canvas.isFree(places[i]))) {
                 continue;
@@ -640,7 +557,7 @@ private:
             const auto place = isNear && m_canvas.tryReserve(places[i])
                 ? places[i]
                 : m_canvas.reserveNear(dot, ideal.width, ideal.height,
-                                       groups[i].isWhole ? 3 * farthest : farthest);
+                                       groups[i].isHighlighted ? 3 * farthest : farthest);
             if (place) {
                 drawLabel(groups[i], *place, std::move(texts[i]));
                 drawn.push_back(groups[i].carrier);
@@ -654,7 +571,7 @@ private:
     {
         const auto& message = *group.carrier;
         const auto color = message.isRoutine() ? ColorRole::Muted : message.style.label.color;
-        const bool isFilled = group.isWhole && !message.flight->held;
+        const bool isFilled = (group.isWhole || group.isSelected) && !message.flight->held;
         add(message,
             RectItem{rect,
                      pillHeight / 2,

@@ -190,10 +190,10 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
         return {all.grown(-8), {}, hasClientsAtLeft(options)};
     }
     if (hasClientsAtLeft(options)) {
-        // A lesson's texts speak of single requests, so its clients keep their full cards.
-        const bool isCompact = !options.vocabulary.staging;
+        const bool isCompact = !prefersClientCards(options);
         // A low ring has its captions at the sides, so it takes the space of the clients' texts.
-        const bool isBare = isRing && cast.hasFewClients && all.height < 220;
+        const bool isBare =
+            isRing && cast.hasFewClients && all.height < 220 && !options.vocabulary.staging;
         const double strip = std::min(!isCompact   ? 150
                                           : isBare ? 48
                                                    : compactClientStrip,
@@ -614,10 +614,10 @@ UnitLayout layOutInUnits(const ShownCluster& shown, const TopologyOptions& optio
         arrangement = inRegions    ? *inRegions
             : cast.members.empty() ? CardArrangement{CardSize::Large}
                                    : seat(cast, ground, placed.options, apart);
-        // Shrinking makes no link longer in pixels, and only keeps a ring from becoming a row.
+        // Smaller nodes leave more of the picture to the links.
         const bool isRoomy = scale > 1
             ? arrangement.shortestLink >= apart || cast.members.size() > maxRoomyMembers
-            : !arrangement.hasDiscs || arrangement.shortestLink >= 56 || scale <= 0.75;
+            : arrangement.shortestLink >= 56 || scale <= 0.75;
         if (arrangement.size == CardSize::Large && isRoomy) {
             break;
         }
@@ -649,7 +649,7 @@ UnitLayout layOutInUnits(const ShownCluster& shown, const TopologyOptions& optio
     if (arrangement.hasClientsInRegions) {
         layOutClientsInRegions(layout, about, clients);
     }
-    if (options.vocabulary.staging) {
+    if (options.vocabulary.staging && !layout.hasCompactClients) {
         moveClientsToTheirSides(layout, shown.state(), placed.options);
     }
     const auto zoom = options.zoom.moved({}, options.width, options.height); // clamps the zoom

@@ -22,6 +22,7 @@ struct LinkStatus
     std::array<const trace::LinkState*, 2> states{};
     std::array<bool, 2> carries{}; ///< true if data flows in this direction
     bool isUsual = false; ///< true if the link is also drawn while it has no fault
+    bool hasBadge = false; ///< true if the badge of one of its nodes names the link's change
 
     [[nodiscard]] bool isCut(std::size_t way) const
     {
@@ -68,12 +69,7 @@ public:
                 m_links[pair];
             }
         }
-        for (const auto& link : m_context.state.links) {
-            const auto pair = pairOf(link.from, link.to);
-            if (!isClient(pair.first) && m_canvas.representativeOf(pair.second) == pair.second) {
-                m_links[pair].states[link.from == pair.first ? 0 : 1] = &link;
-            }
-        }
+        addFaults();
         for (const auto& [a, b] : m_context.highlights.links()) {
             m_links[pairOf(m_canvas.representativeOf(a), m_canvas.representativeOf(b))];
         }
@@ -81,6 +77,25 @@ public:
     }
 
 private:
+    void addFaults()
+    {
+        const auto models = linkModelsByNode(m_context);
+        for (const auto& link : m_context.state.links) {
+            const auto pair = pairOf(link.from, link.to);
+            const bool hasBadge =
+                std::ranges::any_of(std::array{link.from, link.to}, [&](NodeId end) {
+                    return models.contains(end) && models.at(end) == link.model;
+                });
+            // A slow node adds no links that the picture would not have otherwise.
+            if (isClient(pair.first) || m_canvas.representativeOf(pair.second) != pair.second
+                || (hasBadge && !link.cut && !m_links.contains(pair))) {
+                continue;
+            }
+            m_links[pair].states[link.from == pair.first ? 0 : 1] = &link;
+            m_links[pair].hasBadge = hasBadge;
+        }
+    }
+
     void addDataPath(NodeId from, NodeId to)
     {
         if (from != to && hasStarted(from) && hasStarted(to)) {
@@ -279,7 +294,7 @@ public:
     void label(bool amongMany)
     {
         const auto& options = m_canvas.context.options;
-        if ((amongMany && options.hovered != m_hitTarget)
+        if (((amongMany || m_facts.hasBadge) && options.hovered != m_hitTarget)
             || !stagingOf(options.vocabulary).shows("faults")) {
             return;
         }
@@ -398,13 +413,33 @@ private:
 
 } // namespace
 
+std::map<NodeId, std::string> linkModelsByNode(const CardContext& context)
+{
+    std::map<std::pair<NodeId, std::string>, std::size_t> directions;
+    for (const auto& link : context.state.links) {
+        if (!link.model.empty() && !isClient(link.from) && !isClient(link.to)) {
+            ++directions[{link.from, link.model}];
+            ++directions[{link.to, link.model}];
+        }
+    }
+    const auto members = context.about.members.size();
+    std::map<NodeId, std::string> models;
+    for (const auto& [key, count] : directions) {
+        if (count == 2 * (members - 1)) {
+            models.insert(key);
+        }
+    }
+    // If all links have changed, no node is the cause.
+    return models.size() < members ? models : std::map<NodeId, std::string>();
+}
+
 void drawLinks(LinkCanvas& wiring, const ClientOperations& exchanges)
 {
     const auto& sides = wiring.sides;
     std::vector<LinkPainter> links;
     std::size_t changed = 0;
     for (const auto& [pair, facts] : LinkFinder(wiring).find(exchanges)) {
-        changed += facts.isChanged() ? 1 : 0;
+        changed += facts.isChanged() && !facts.hasBadge ? 1 : 0;
         // The wall stands for the links that cross it, so they get no scissors and take no click.
         const auto one = sides.find(pair.first);
         const auto other = sides.find(pair.second);

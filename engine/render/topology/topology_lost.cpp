@@ -27,11 +27,10 @@ public:
         }
         const auto& options = m_canvas.context.options;
         // At real-time speed, the crosses of one link would merge into a smear.
-        if (options.trafficSpan > Duration{}
-            && !m_fallen
-                    .insert({m_canvas.representativeOf(drop.node),
-                             m_canvas.representativeOf(drop.peer)})
-                    .second) {
+        const bool isRealTime = options.trafficSpan > Duration{};
+        const auto link =
+            pairOf(m_canvas.representativeOf(drop.node), m_canvas.representativeOf(drop.peer));
+        if (isRealTime && !m_fallen.insert(link).second) {
             return;
         }
         const auto now = options.momentOfMessages(m_canvas.context.state).now;
@@ -62,6 +61,9 @@ public:
             }
         }
         const auto at = wire->at(atDoor ? 0.94 : 0.5);
+        if (isRealTime && !m_canvas.isFree(Rect{at.x, at.y + fallen}.grown(4.5))) {
+            return;
+        }
         cross({at.x, at.y + fallen}, routine ? 3 : 4.5, routine ? opacity / 2 : opacity, target);
     }
 

@@ -59,7 +59,8 @@ inline std::string kindNameOf(const node::Payload& payload, trace::Channel chann
 {
     return channel == trace::Channel::Message
         ? std::string(payload.name())
-        : vocabulary.translate(channel == trace::Channel::Request ? "request" : "response");
+        : vocabulary.translate(channel == trace::Channel::Request ? "client request"
+                                                                  : "client response");
 }
 
 /// Returns true if the message answers a request. A message that a step sends to several nodes, or

@@ -79,6 +79,11 @@ void drawTrafficDashes(LinkCanvas& canvas, const LinkPath& wire, std::pair<NodeI
     const auto link = pairOf(ends.first, ends.second);
     for (int dash = 0; dash < dashes; ++dash) {
         const double share = std::fmod(phase + 1.0 * dash / dashes, 1.0);
+        // A dash passes below labels and badges.
+        const auto middle = pointAt(share - dashLength / 2 / wire.length());
+        if (!canvas.isFree(Rect{middle.x, middle.y}.grown(dashLength / 2))) {
+            continue;
+        }
         canvas.drawing.add(LineItem{pointAt(share - dashLength / wire.length()), pointAt(share),
                                     trafficStrokeOf(kind)},
                            isClient(link.first)
@@ -147,7 +152,7 @@ void drawTraffic(LinkCanvas& canvas, MessageKinds& kinds)
         const MessageKind kind{roundColorOf(trace, send)
                                    .value_or(type.first == trace::Channel::Message
                                                  ? colorOfMessageType(trace.about(), payload.name())
-                                                 : ColorRole::Busy),
+                                                 : ColorRole::Muted),
                                isReplyMessage(trace, send)};
         drawTrafficDashes(canvas, *wire, ends, link.count, kind);
         kinds.try_emplace(kindNameOf(payload, type.first, options.vocabulary), kind);

@@ -175,6 +175,50 @@ TEST(ClusterPicture, ALowPaneShrinksThePictureAndKeepsItsTexts)
     EXPECT_THAT(allTexts(run.nodes()), Contains("participant").Times(2));
 }
 
+TEST(ClusterPicture, ASlowNodeHasOneBadgeAndAddsNoLink)
+{
+    const std::string start = "cluster load_balancer seed=1\nrun 1s\n";
+    const auto linksOf = [](const RunInPane& run) {
+        std::set<std::pair<NodeId, NodeId>> links;
+        for (const auto& item : run.nodes().items) {
+            if (item.hitTarget.kind == HitTarget::Kind::Link) {
+                links.emplace(item.hitTarget.node, item.hitTarget.peer);
+            }
+        }
+        return links;
+    };
+    const RunInPane slow(start + "link b2 latency=50ms\n");
+    const auto node = slow.trace->about().names().find("b2").value();
+    EXPECT_THAT(slow.textsOf(HitTarget::Kind::Node, node), Contains(testing::HasSubstr("50")));
+    EXPECT_THAT(slow.textsOf(HitTarget::Kind::Link), IsEmpty());
+    EXPECT_EQ(linksOf(slow), linksOf(RunInPane(start)));
+    EXPECT_EQ(RunInPane(start + "link lb1 b2 latency=50ms\n").textsOf(HitTarget::Kind::Link).size(),
+              1U);
+}
+
+TEST(ClusterPicture, NoDashOrSignCoversAText)
+{
+    RunInPane run(
+        "cluster paxos nodes=5 seed=1 clients=8\nload rate=100/s\nrun 1s\ncrash n3\n"
+        "link n1 n4 latency=5ms\nlink n2 n5 latency=5ms\nlink n5 n1 latency=5ms\nrun 1s\n");
+    run.options.trafficSpan = 500ms;
+    run.options.lostMessageLifetime = 500ms;
+    for (int frame = 0; frame < 20; ++frame, run.options.now += 15ms) {
+        const auto texts = run.itemsOf<TextItem>(HitTarget::Kind::Link);
+        ASSERT_FALSE(texts.empty());
+        for (const auto& item : run.nodes().items) {
+            const auto* line = std::get_if<LineItem>(&item.shape);
+            if (line == nullptr || item.key == 0
+                || item.hitTarget.kind == HitTarget::Kind::Flight) {
+                continue;
+            }
+            for (const auto& [link, text] : texts) {
+                EXPECT_FALSE(textBounds(SvgMeasure(), text).contains(line->to)) << frame;
+            }
+        }
+    }
+}
+
 TEST(ClusterPicture, AnElectionTimerIsARingThatRunsDownAroundItsNode)
 {
     RunInPane run("cluster raft nodes=5 seed=1\nrun 1s\n");
@@ -247,6 +291,21 @@ TEST_F(BroadcastInFlight, HasOneLabelAndNoLegendInALesson)
     run.options.labelsMessages = true;
     EXPECT_EQ(run.textsOf(HitTarget::Kind::Flight).size(), 1U);
     EXPECT_THAT(run.textsOf(HitTarget::Kind::None), IsEmpty());
+}
+
+TEST_F(BroadcastInFlight, HasItsLabelBesideTheSelectedChoice)
+{
+    run.options.labelsMessages = true;
+    for (const auto& flight : run.state.flights) {
+        run.options.choices.push_back({run.options.choices.size(), 0, flight.message});
+    }
+    for (const auto& [message, dot] : run.itemsOf<EllipseItem>(HitTarget::Kind::Flight)) {
+        run.options.hovered = message;
+        const auto labels = run.itemsOf<RectItem>(HitTarget::Kind::Flight);
+        ASSERT_EQ(labels.size(), 1U);
+        EXPECT_EQ(labels[0].first, message);
+        EXPECT_TRUE(labels[0].second.rect.grown(60).contains(dot.centre));
+    }
 }
 
 TEST_F(BroadcastInFlight, CarriesTheNumbersOfItsChoices)

@@ -167,14 +167,16 @@ constexpr node::RuleRow bugRules[] = {
     routine({"routesUnversioned", "A request for a key: send it to the owner, without a version.",
              "With this bug, the receiver cannot tell that the map is out of date.",
              "Lightcone's addition",
-             "{node} sends a request for shard {2} to {1}, without the version of that shard."}),
+             "{node} sends a request for shard {2} to {1}, without the version of that shard.",
+             "mistake=noVersionCheck"}),
     decisive(Usual,
              {"servesUnchecked", "A request for keys on this disk: serve it, whoever owns them.",
               "With this bug, a former owner serves stale reads and loses writes.",
               "Lightcone's addition",
               "{?2}{node} serves a request from shard {1}, without checking its version. | "
               "{node} serves a request from its old copy of shard {1}, although it no longer owns "
-              "that shard."}),
+              "that shard.",
+              "mistake=noVersionCheck"}),
     decisive(
         Unusual,
         {"reshufflesAsCheap",
@@ -358,7 +360,7 @@ constexpr node::GroupRow ruleGroups[] = {
     {"When a shard moves", moveRules, node::Shown::Open},
     {"When a node is lost", lossRules, node::Shown::Open, "lease"},
     {"Splits and merges", splitRules, node::Shown::Open, "strategy=range"},
-    {"The injected bug", bugRules, node::Shown::Open, "mistake=noVersionCheck"},
+    {"The injected bug", bugRules, node::Shown::Open},
     {"Maps and requests", routingRules, node::Shown::Folded},
     {"Moves in detail", changeRules, node::Shown::Folded},
     {"Splits and merges in detail", shapeRules, node::Shown::Folded, "strategy=range"},

@@ -142,8 +142,11 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
     const auto& nodes = index.index().nodes();
     const auto count = std::ranges::count_if(nodes, isClient);
     const bool apart = std::ranges::any_of(options.lanes, isClient);
+    // The picture of the nodes also counts the clients that have sent nothing yet.
+    const bool hasIdle = std::cmp_less(count, index.about().clients.size());
     return (apart ? "▾ " : "▸ ")
-        + fillPlaceholders(options.vocabulary.clients,
+        + fillPlaceholders(hasIdle ? options.vocabulary.translate("{} active clients")
+                                   : options.vocabulary.clients,
                            {withThousandsSeparators(static_cast<std::uint64_t>(count))});
 }
 

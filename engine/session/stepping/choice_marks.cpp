@@ -11,7 +11,7 @@ std::vector<render::ChoiceMark> choiceMarksOf(const StepperState& state)
         const bool isTimer = entry.choice.kind == Choice::Kind::Timer;
         if (entry.isSingleMessage() || (isTimer && state.isListed(i))) {
             marks.push_back({i, entry.number, entry.choice.message, entry.choice.node,
-                             entry.choice.name, i == state.selected()});
+                             entry.choice.name, &entry == state.markedEntry()});
         }
     }
     return marks;

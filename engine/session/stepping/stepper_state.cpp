@@ -70,16 +70,23 @@ const ChoiceEntry* StepperState::selectedEntry() const
     return selected() < list().entries.size() ? &list().entries[selected()] : nullptr;
 }
 
+const ChoiceEntry* StepperState::markedEntry() const
+{
+    const bool tellsFuture = list().recorded && !m_hovered && !m_hasUserSelected;
+    return tellsFuture && m_options.hidesFuture ? nullptr : selectedEntry();
+}
+
 bool StepperState::select(std::size_t index)
 {
     if (index >= list().entries.size()) {
         return false;
     }
-    const auto before = selected();
+    const auto* before = markedEntry();
     m_selected = index;
+    m_hasUserSelected = true;
     m_hovered.reset();
     m_tapped.reset();
-    return index != before;
+    return markedEntry() != before;
 }
 
 bool StepperState::hover(std::optional<std::size_t> index)
@@ -123,11 +130,13 @@ std::vector<std::size_t> StepperState::listedEntries() const
     return listed;
 }
 
-std::size_t StepperState::highlighted() const
+std::optional<std::size_t> StepperState::highlighted() const
 {
-    const auto* entry = selectedEntry();
-    return entry == nullptr || isListed(selected()) ? selected()
-                                                    : entry->bundle.value_or(selected());
+    const auto* entry = markedEntry();
+    if (entry == nullptr) {
+        return std::nullopt;
+    }
+    return isListed(selected()) ? selected() : entry->bundle.value_or(selected());
 }
 
 std::optional<std::size_t> StepperState::neighbour(bool isNext) const
@@ -241,7 +250,7 @@ bool StepperState::awaitsPreview() const
 std::vector<render::PendingMark> pendingMarksOf(const StepperState& state)
 {
     const auto& list = state.list();
-    const auto selected = state.selected();
+    const auto selected = state.markedEntry() != nullptr ? state.selected() : list.entries.size();
     std::vector<render::PendingMark> marks;
     for (std::size_t i = 0; i < list.entries.size(); ++i) {
         const auto& entry = list.entries[i];

@@ -71,7 +71,10 @@ public:
     [[nodiscard]] bool isPointedAt() const { return m_hovered || m_tapped; }
     /// Returns nullptr if the list is empty.
     [[nodiscard]] const ChoiceEntry* selectedEntry() const;
-    /// Returns false if the entry was selected already, or does not exist.
+    /// Returns the selected entry as the views show it. While the future is hidden, that is nullptr
+    /// for the choice that the branch makes next, until the user selects an entry.
+    [[nodiscard]] const ChoiceEntry* markedEntry() const;
+    /// Returns false if the entry was marked already, or does not exist.
     bool select(std::size_t index);
     /// Selects an entry until the pointer leaves it, which nullopt reports. So a pointer that only
     /// crosses a crash does not change what the next key takes. Returns true if the hover changes.
@@ -83,8 +86,8 @@ public:
     /// entry have one. The selection has no influence, so that rows do not move under the pointer.
     [[nodiscard]] bool isListed(std::size_t index) const;
     [[nodiscard]] std::vector<std::size_t> listedEntries() const;
-    /// Returns the entry whose row is highlighted: the selected entry, or the bundle that hides it.
-    [[nodiscard]] std::size_t highlighted() const;
+    /// Returns the entry whose row is highlighted: the marked entry, or the bundle that hides it.
+    [[nodiscard]] std::optional<std::size_t> highlighted() const;
     /// Returns the listed entry before or after the selected one, if any.
     [[nodiscard]] std::optional<std::size_t> neighbour(bool isNext) const;
     [[nodiscard]] std::optional<std::size_t> entryOfMessage(EventId message) const;
@@ -108,6 +111,7 @@ private:
     std::shared_ptr<const SteppingMoment> m_moment;
     SteppingOptions m_options;
     std::size_t m_selected;
+    bool m_hasUserSelected = false;
     std::optional<std::size_t> m_hovered;
     std::optional<std::size_t> m_tapped;
     std::map<std::size_t, std::optional<PreviewSummary>> m_previews;

@@ -104,7 +104,7 @@ private:
         const bool isChip = m_list.groups[group].hasChips();
         bool hidesEntries = false;
         for (std::size_t place = 0; const auto index : entries) {
-            const bool isSelected = index == m_state.selected();
+            const bool isSelected = &m_list.entries[index] == m_state.markedEntry();
             if (place++ >= m_page.stepper.maxRowsOfGroup && (!isSelected || m_state.isHovered())) {
                 hidesEntries = true;
                 continue;
@@ -229,11 +229,11 @@ private:
              m_list.allowed ? m_page.pageText("Enter or 1–9: take · ↑ ↓: select · P: hide previews")
                             : m_page.pageText("Enter or 1–9: take · ↑ ↓: select · D: drop · A: "
                                               "deliver all · P: hide previews")});
-        const auto* entry = m_state.selectedEntry();
-        if (entry == nullptr) {
+        const auto* entry = m_state.markedEntry();
+        if (m_list.entries.empty()) {
             return;
         }
-        UiBlock block{"preview", entry->sentence};
+        UiBlock block{"preview", entry != nullptr ? entry->sentence : " "};
         if (const auto* preview = m_state.previewOf(m_state.selected())) {
             block.kind = preview->violations.empty() ? "preview" : "preview wrong";
             for (const auto& texts :

@@ -320,8 +320,9 @@ std::string LiveStage::draw(const PageSession& session, const session::StepperSt
     moment.labelsMessages = session.isStepping() || m_vocabulary.staging
         || session.machine().isOnLessonPath() || session.machine().isInTransition();
     auto state = session.state();
-    if (const auto* selected = stepper.selectedEntry()) {
-        moment.selectedMessage = selected->choice.message;
+    if (!stepper.list().entries.empty()) {
+        const auto* marked = stepper.markedEntry();
+        moment.selectedMessage = marked != nullptr ? marked->choice.message : EventId{};
         moment.choices = session::choiceMarksOf(stepper);
         auto spread = std::make_shared<trace::ClusterState>(*state);
         session::spreadAlongLinks(spread->flights, moment.now);

@@ -236,6 +236,9 @@ TEST_F(Choosing, ASwitchHidesPreviewsAndFutureSteps)
     press(Qt::Key_P);
     EXPECT_EQ(showsFuture(), std::pair(false, false));
     EXPECT_TRUE(window().actions()["hideFuture"]->isChecked());
+    EXPECT_EQ(stepper().state().highlighted(), std::nullopt) << "the recorded choice is a secret";
+    EXPECT_FALSE(std::ranges::contains(pendingMarksOf(stepper().state()), true,
+                                       &render::PendingMark::isSelected));
     for (const bool steps : {false, true}) {
         canvas().chooseSteps(steps);
         settle();
@@ -250,6 +253,26 @@ TEST_F(Choosing, ASwitchHidesPreviewsAndFutureSteps)
     child<panels::stepping::SteppingView>().findChild<QCheckBox*>()->click();
     settle();
     EXPECT_EQ(showsFuture(), std::pair(true, true));
+}
+
+TEST_F(Choosing, APresentationShowsAllMessagesOfASplitVote)
+{
+    beginStepping("raft nodes=5 preVote=false");
+    take("^election timer, n1");
+    take("^election timer, n2");
+    // The size of the list in a presentation on a laptop.
+    const common::theme::Theme theme;
+    panels::stepping::SteppingView view(theme, run());
+    view.setPresented(true);
+    view.resize(390, 226);
+    view.show();
+    settle();
+    std::size_t whole = 0;
+    for (const auto* row : view.findChildren<ChoiceRow*>()) {
+        const bool isWhole = row->isVisible() && row->visibleRegion().boundingRect() == row->rect();
+        whole += isWhole && stepper().entries().at(row->index()).isSingleMessage() ? 1 : 0;
+    }
+    EXPECT_EQ(whole, 8U);
 }
 
 TEST_F(Choosing, APresentationKeepsPendingMessagesAndThePreviewSmall)

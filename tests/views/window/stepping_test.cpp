@@ -385,7 +385,7 @@ TEST_F(ManualStepping, TheListShowsFewButtonsAndItsKeys)
     }
     EXPECT_THAT(buttons,
                 testing::UnorderedElementsAre("Deliver all", "Drop all", "Drop", "•••",
-                                              "Other requests", "Hide previews"));
+                                              "Other requests", "Hide previews (P)"));
     EXPECT_THAT(window().findChild<QLabel*>("steppingKeys")->text().toStdString(),
                 testing::AllOf(HasSubstr("Enter"), HasSubstr("1–9"), HasSubstr("D:")));
 }

@@ -4,6 +4,7 @@
 #include "views/panels/stepping/choice_button.h"
 #include "views/panels/stepping/choice_row.h"
 #include "views/panels/stepping/list_content.h"
+#include "views/panels/stepping/two_columns.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -162,8 +163,8 @@ void ChoiceListView::showSelection()
         const bool isHighlighted = row->index() == state.highlighted();
         row->setState(isHighlighted, preview != nullptr && !preview->violations.empty());
         // An audience sees the buttons only while the presenter points at their row.
-        const bool offersButtons = row->index() == state.selected() && !row->isChip()
-            && (!m_isPresented || state.isPointedAt());
+        const bool offersButtons = isHighlighted && row->index() == state.selected()
+            && !row->isChip() && (!m_isPresented || state.isPointedAt());
         if (offersButtons && !row->hasButtons()) {
             row->setButtons(m_commands.makeButtons(*row));
         }
@@ -189,7 +190,7 @@ void ChoiceListView::revealSelection()
     const bool followsMouse = std::exchange(m_wasClicked, false) && underMouse();
     for (const auto& [row, line] : m_shown) {
         if (row->index() == m_keptInView) {
-            ensureWidgetVisible(line, 0, Space::section);
+            ensureWidgetVisible(line, 0, m_isPresented ? 0 : Space::section);
         }
     }
     const auto* pointed = childAt(mapFromGlobal(QCursor::pos()));
@@ -218,6 +219,28 @@ std::vector<std::size_t> ChoiceListView::entriesToShow() const
 
 void ChoiceListView::rebuild()
 {
+    m_showsSentences = m_isPresented && hasRoomForSentences();
+    buildLines();
+    if (m_showsSentences && m_previewGap == 0) {
+        m_showsSentences = false;
+        buildLines();
+    }
+}
+
+/// All rows or none are sentences, and a sentence also fits beside the buttons. So no row changes
+/// its wording under the mouse.
+bool ChoiceListView::hasRoomForSentences() const
+{
+    const auto& list = m_stepper.state().list();
+    return std::ranges::all_of(m_builtEntries, [&](std::size_t index) {
+        const auto& entry = list.entries[index];
+        return list.groups[entry.group].hasChips()
+            || (entry.remark.empty() && ChoiceRow::widthOfSentence(m_theme, entry) <= width());
+    });
+}
+
+void ChoiceListView::clearLines()
+{
     while (const auto item = std::unique_ptr<QLayoutItem>(m_lines->takeAt(0))) {
         if (auto* line = item->widget()) {
             line->hide();
@@ -233,6 +256,12 @@ void ChoiceListView::rebuild()
     faults->setContentsMargins(0, 0, 0, 0);
     faults->setSpacing(0);
     m_shown.clear();
+    m_rowLines.clear();
+}
+
+void ChoiceListView::buildLines()
+{
+    clearLines();
     const auto& list = m_stepper.state().list();
     m_builtMoment = m_stepper.state().moment();
     m_builtSize = size();
@@ -268,7 +297,23 @@ void ChoiceListView::rebuild()
             m_lines->insertSpacing(m_lines->indexOf(line) + 1, m_previewGap);
         }
     }
+    if (m_isPresented && !m_showsSentences && height > contentsRect().height()) {
+        foldIntoColumns();
+    }
     m_lines->addStretch(1);
+}
+
+void ChoiceListView::foldIntoColumns()
+{
+    constexpr int minColumnWidth = 150; // for a route and the buttons
+    if (m_rowLines.size() > 2 && width() >= 2 * minColumnWidth) {
+        for (auto* line : m_rowLines) {
+            m_lines->removeWidget(line);
+        }
+        auto* columns = arrangeInTwoColumns(m_rowLines, m_content);
+        m_lines->insertWidget(0, columns);
+        columns->show();
+    }
 }
 
 /// Pins the restarts and crashes below the scrolled lines, so that they are always in reach and in
@@ -301,11 +346,16 @@ void ChoiceListView::addGroup(std::size_t group, std::span<const std::size_t> en
     } else {
         if (!m_isPresented && !shown.title.empty()) {
             addHeading(shown, makeLinks(group, entries.size()));
+        } else if (!m_showsSentences && !shown.title.empty()) {
+            auto* title = m_rowLines.emplace_back(new GroupTitle(m_theme, shown, false));
+            title->setContentsMargins(Space::small, 0, 0, 0);
+            m_lines->addWidget(title);
         }
         for (const auto index : entries) {
             auto* row = makeRow(index, false, m_content);
             m_lines->addWidget(row);
             m_shown.push_back({row, row});
+            m_rowLines.push_back(row);
         }
     }
     const auto listed = std::ranges::count(state.listedEntries(), group, [&](std::size_t index) {
@@ -484,8 +534,8 @@ void ChoiceListView::addFoldedGroups()
 
 ChoiceRow* ChoiceListView::makeRow(std::size_t index, bool isChip, QWidget* parent)
 {
-    auto* row =
-        new ChoiceRow(m_theme, index, m_stepper.entries()[index], {isChip, m_isPresented}, parent);
+    auto* row = new ChoiceRow(m_theme, index, m_stepper.entries()[index],
+                              {isChip, m_isPresented, m_showsSentences}, parent);
     connect(row, &ChoiceRow::hovered, this, [this, index] { m_stepper.hover(index); });
     connect(row, &ChoiceRow::clicked, this, [this, index](ManualStepper::Click click) {
         parentWidget()->setFocus(Qt::MouseFocusReason);

@@ -25,7 +25,8 @@ class ChoiceListView final : public QScrollArea
 public:
     ChoiceListView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
-    /// A presentation has large sentences, and no headings above them.
+    /// A presentation has large text. A few choices are sentences, and more choices stand below
+    /// their headings, in two columns if necessary.
     void setPresented(bool presented);
 
     /// Whether the list itself shows the preview. A presentation does that for a row, if each row
@@ -56,6 +57,10 @@ private:
     void revealSelection();
     [[nodiscard]] std::vector<std::size_t> entriesToShow() const;
     void rebuild();
+    [[nodiscard]] bool hasRoomForSentences() const;
+    void clearLines();
+    void buildLines();
+    void foldIntoColumns();
     void addGroup(std::size_t group, std::span<const std::size_t> entries);
     [[nodiscard]] std::vector<QToolButton*> makeLinks(std::size_t group, std::size_t shownCount);
     void addHeading(const session::ChoiceGroup& group, const std::vector<QToolButton*>& links);
@@ -73,13 +78,15 @@ private:
     QVBoxLayout* m_lines;
     QPointer<QWidget> m_faultLines; ///< the restarts and crashes
     std::vector<ShownEntry> m_shown;
+    std::vector<QWidget*> m_rowLines; ///< the rows, and their headings in a presentation
     /// What the widgets were built for.
     std::shared_ptr<const session::SteppingMoment> m_builtMoment;
     std::vector<std::size_t> m_builtEntries;
     QSize m_builtSize;
     std::size_t m_maxRowsOfGroup;
-    std::size_t m_keptInView = 0; ///< the selected entry, apart from hovering
+    std::optional<std::size_t> m_keptInView; ///< the selected entry, apart from hovering
     int m_previewGap = 0;
+    bool m_showsSentences = false;
     bool m_showsPreview = false;
     bool m_isPresented = false;
     bool m_wasClicked = false; ///< true from a click with the mouse until the next list is shown

@@ -94,20 +94,18 @@ int ChoiceRow::textRight() const
         - Space::tight;
 }
 
-/// A sentence that does not fit would lose its end, which names the nodes. A message that cannot
-/// arrive shows the reason instead.
-bool ChoiceRow::showsSentence() const
+int ChoiceRow::widthOfSentence(const common::theme::Theme& theme, const session::ChoiceEntry& entry)
 {
-    const int needed =
-        QFontMetrics(fontOf(Typeface::UiBold)).horizontalAdvance(q(m_entry.sentence));
-    return m_style.isPresented && !isChip() && !m_entry.isBundle && m_entry.remark.empty()
-        && textIndent() + needed <= textRight();
+    constexpr int buttons = 92; // Drop and •••
+    const QFontMetrics metrics(theme.font(Typeface::UiBold, FontSize::large));
+    return textIndent() + metrics.horizontalAdvance(q(entry.sentence))
+        + (entry.choice.message ? buttons : Space::tight);
 }
 
 std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
 {
     const auto plain = fontOf(Typeface::Ui);
-    const bool isSentence = showsSentence();
+    const bool isSentence = m_style.isSentence && !isChip();
     std::vector<TextPart> parts;
     if (m_entry.number > 0 && isChip()) {
         parts.push_back({QString::number(m_entry.number), plain, ColorRole::Faint});
@@ -120,14 +118,8 @@ std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
     if (m_violates && !isChip()) {
         parts.push_back({tr("violation"), plain, ColorRole::Bad});
     }
-    // A presentation has no headings, so a row says what its heading would.
-    if (m_style.isPresented && !m_entry.remark.empty()) {
-        parts.push_back({q(m_entry.remark), plain, ColorRole::Bad});
-    }
-    const auto& detail =
-        m_style.isPresented && m_entry.isSingleMessage() ? m_entry.label : m_entry.detail;
-    if (!isSentence && !detail.empty()) {
-        parts.push_back({q(detail), plain, m_entry.color});
+    if (!isSentence && !m_entry.detail.empty()) {
+        parts.push_back({q(m_entry.detail), plain, m_entry.color});
     }
     return parts;
 }
@@ -138,7 +130,7 @@ QSize ChoiceRow::sizeHint() const
     for (const auto& part : textParts()) {
         width += QFontMetrics(part.font).horizontalAdvance(part.text) + chipPadding;
     }
-    const int padding = m_style.isPresented ? Space::small - 1 : Space::small + 1;
+    const int padding = m_style.isPresented ? Space::tight + 1 : Space::small + 1;
     return {width, QFontMetrics(fontOf(Typeface::Ui)).height() + padding};
 }
 

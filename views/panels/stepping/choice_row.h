@@ -21,7 +21,8 @@ public:
     struct Style
     {
         bool isChip = false;
-        bool isPresented = false; ///< true for large text, and a whole sentence in a row
+        bool isPresented = false; ///< true for large text
+        bool isSentence = false; ///< true if a row has no heading, and says the whole choice
     };
 
     ChoiceRow(const common::theme::Theme& theme, std::size_t index, session::ChoiceEntry entry,
@@ -33,6 +34,10 @@ public:
 
     /// Returns the x at which the text after the number begins.
     [[nodiscard]] static int textIndent();
+
+    /// Returns the width that a presented row needs for its sentence and its buttons.
+    [[nodiscard]] static int widthOfSentence(const common::theme::Theme& theme,
+                                             const session::ChoiceEntry& entry);
 
     /// `violates` is true if the choice would violate an invariant.
     void setState(bool isSelected, bool violates);
@@ -63,7 +68,6 @@ private:
 
     [[nodiscard]] QFont fontOf(render::Typeface face) const;
     [[nodiscard]] int textRight() const;
-    [[nodiscard]] bool showsSentence() const;
     [[nodiscard]] std::vector<TextPart> textParts() const;
     void placeButtons();
 

@@ -8,15 +8,21 @@
 
 namespace lightcone::panels::stepping {
 
-double sizeForOneLine(const common::theme::Theme& theme, const QString& text, int width)
+std::pair<QString, double> fitIntoOneLine(const common::theme::Theme& theme, const QString& text,
+                                          int width)
 {
     using common::theme::FontSize;
-    for (const double size : {FontSize::body, FontSize::small}) {
-        if (QFontMetrics(theme.font(render::Typeface::Ui, size)).horizontalAdvance(text) <= width) {
-            return size;
+    for (auto end = text.size(); end > 0;
+         end = std::max(text.lastIndexOf(u", ", end - 1), text.lastIndexOf(u'，', end - 1))) {
+        const auto part = end == text.size() ? text : text.left(end) + QStringLiteral(" …");
+        for (const double size : {FontSize::body, FontSize::small, FontSize::tiny}) {
+            const QFontMetrics metrics(theme.font(render::Typeface::Ui, size));
+            if (metrics.horizontalAdvance(part) <= width) {
+                return {part, size};
+            }
         }
     }
-    return FontSize::tiny;
+    return {text, FontSize::tiny};
 }
 
 FixedText::FixedText(const common::theme::Theme& theme, QWidget* parent)

@@ -4,13 +4,15 @@
 
 #include <QLabel>
 
+#include <utility>
 #include <vector>
 
 namespace lightcone::panels::stepping {
 
-/// Returns the largest size for running text at which the text fits into one line, or else the
-/// smallest size.
-double sizeForOneLine(const common::theme::Theme& theme, const QString& text, int width);
+/// Returns the text and the font size for one line. A sentence that does not fit at any size loses
+/// its last clauses, so that it does not end within a word.
+std::pair<QString, double> fitIntoOneLine(const common::theme::Theme& theme, const QString& text,
+                                          int width);
 
 /// A label whose height does not depend on its text, so that nothing beside the label moves. The
 /// text wraps, and ends with … where the height ends. The tooltip has the whole text.

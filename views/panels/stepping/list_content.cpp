@@ -45,13 +45,14 @@ void ListContent::paintEvent(QPaintEvent* /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.colorOf(render::ColorRole::Calm, 0.12));
-    painter.drawRoundedRect(line->geometry().adjusted(0, 0, 0, gap), radius, radius);
-    const QRect room(indent, line->geometry().bottom(), width() - indent - Space::tight, gap);
-    painter.setFont(
-        m_theme.font(render::Typeface::Ui, sizeForOneLine(m_theme, preview, room.width())));
+    const QRect place(line->mapTo(this, QPoint()), line->size());
+    painter.drawRoundedRect(place.adjusted(0, 0, 0, gap), radius, radius);
+    const QRect room(indent, place.bottom(), width() - indent - Space::tight, gap);
+    const auto [text, size] = fitIntoOneLine(m_theme, preview, room.width());
+    painter.setFont(m_theme.font(render::Typeface::Ui, size));
     painter.setPen(m_theme.colorOf(color));
     painter.drawText(room, Qt::AlignTop | Qt::TextSingleLine,
-                     painter.fontMetrics().elidedText(preview, Qt::ElideRight, room.width()));
+                     painter.fontMetrics().elidedText(text, Qt::ElideRight, room.width()));
 }
 
 } // namespace lightcone::panels::stepping

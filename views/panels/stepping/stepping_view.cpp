@@ -14,6 +14,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace lightcone::panels::stepping {
@@ -53,7 +54,7 @@ SteppingView::SteppingView(const common::theme::Theme& theme, common::run::RunVi
     , m_list(new ChoiceListView(theme, run, this))
     , m_preview(new FixedText(theme, this))
     , m_keys(new QLabel(this))
-    , m_hideFuture(new QCheckBox(tr("Hide previews"), this))
+    , m_hideFuture(new QCheckBox(tr("Hide previews (P)"), this))
 {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Next steps"));
@@ -74,7 +75,7 @@ SteppingView::SteppingView(const common::theme::Theme& theme, common::run::RunVi
     m_hideFuture->setStyleSheet(QStringLiteral("QCheckBox { font-size: %1pt; }")
                                     .arg(theme.font(Typeface::Ui, FontSize::small).pointSizeF()));
     m_hideFuture->setToolTip(tr("Hides the previews and the steps after the cursor, so that you "
-                                "can ask a class first (P)"));
+                                "can ask a class first"));
 
     auto* heading = new QGridLayout(m_heading);
     heading->setContentsMargins(Space::small, 0, Space::tight, 0);
@@ -113,6 +114,10 @@ void SteppingView::setPresented(bool presented)
         m_heading->setVisible(!presented);
         const int side = presented ? 2 : Space::small;
         layout()->setContentsMargins(side, presented ? 0 : Space::tight, side, Space::tight);
+        // Below a presented list, the preview would read as the result of the pinned crashes.
+        auto* rows = static_cast<QBoxLayout*>(layout());
+        rows->removeWidget(m_preview);
+        rows->insertWidget(rows->indexOf(m_list) + (presented ? 0 : 1), m_preview);
         m_list->setPresented(presented);
         fitTextsToHeight();
     }
@@ -153,7 +158,7 @@ void SteppingView::refresh()
     m_deliverAll->setVisible(
         !std::ranges::contains(list.groups, list.deliverLines, &session::ChoiceGroup::deliverLines)
         && !list.deliverLines.empty());
-    if (const auto* selected = stepper.state().selectedEntry()) {
+    if (const auto* selected = stepper.state().markedEntry()) {
         setAccessibleDescription(q(selected->sentence));
     }
     m_hideFuture->setChecked(stepper.hidesFuture());
@@ -187,7 +192,7 @@ void SteppingView::refreshPreview()
 {
     const auto& state = m_run.stepper().state();
     std::vector<FixedText::Paragraph> paragraphs;
-    const auto* entry = state.selectedEntry();
+    const auto* entry = state.markedEntry();
     // A low panel omits the name of the choice, which its row shows too.
     if (entry != nullptr && !m_isPresented && (m_titleLines > 2 || state.options().hidesFuture)) {
         paragraphs.push_back({.text = q(entry->sentence), .face = Typeface::UiBold, .maxLines = 1});
@@ -200,8 +205,8 @@ void SteppingView::refreshPreview()
         FixedText::Paragraph outcome{q(preview->outcome),
                                      m_isPresented ? ColorRole::Calm : ColorRole::Text};
         if (m_isPresented) {
-            outcome.size =
-                sizeForOneLine(m_theme, outcome.text, m_preview->contentsRect().width() - 2);
+            std::tie(outcome.text, outcome.size) =
+                fitIntoOneLine(m_theme, outcome.text, m_preview->contentsRect().width() - 2);
             outcome.maxLines = 1;
         }
         paragraphs.push_back(std::move(outcome));
@@ -215,21 +220,23 @@ void SteppingView::refreshPreview()
 /// Shows as many keys as fit, the most useful first. The tooltip has all keys.
 void SteppingView::refreshKeys()
 {
-    QStringList keys{tr("Enter or 1–9: take"), tr("↑ ↓: select")};
+    const bool isPuzzle = m_run.stepper().allowed() != nullptr;
+    QStringList keys{m_isPresented ? tr("← →: step") : tr("Enter or 1–9: take")};
+    if (!isPuzzle) {
+        keys << tr("D: drop") << (m_isPresented ? tr("A: all") : tr("A: deliver all"));
+    }
     if (m_isPresented) {
-        keys = {tr("← →: step"), tr("1–9: take")};
+        keys << tr("Esc: leave") << tr("1–9: take");
     }
-    if (m_run.stepper().allowed() == nullptr) {
-        keys << tr("D: drop") << tr("A: deliver all");
-    }
-    keys << tr("P: hide previews");
-    if (m_run.stepper().allowed() == nullptr) {
+    keys << tr("↑ ↓: select");
+    if (!isPuzzle) {
         keys << tr("U: duplicate") << tr("L: delay") << tr("H: hold") << tr("R: requests")
              << tr("S: disk syncs");
     }
     m_keys->setToolTip(plainTooltip(keys.join(u'\n')));
-    const auto gap = QStringLiteral("  ·  ");
-    const int room = width() - 4 * Space::small - m_hideFuture->sizeHint().width();
+    const auto gap = QStringLiteral(" · ");
+    const int room = width() - 2 * layout()->contentsMargins().left() - 2 * Space::small
+        - m_hideFuture->sizeHint().width();
     QStringList lines;
     for (auto next = keys.cbegin(); lines.size() < (m_isPresented ? 1 : 2);) {
         QString line = *next++;

@@ -137,6 +137,11 @@ RenderRequest DiagramContent::renderRequest() const
         && request.trace->about().members.size() < render::fittingLanes(request.scale.height);
     request.view = m_stepViewport.view();
     request.view.maxPendingShare = m_isPresented ? 0.2 : 1;
+    // A class follows the order of the chosen steps, and needs longer arrows rather than times.
+    if (m_isPresented && m_run.stepper().isActive()) {
+        request.options.showsTimes = false;
+        request.view.spacingFactor *= 1.4;
+    }
     if (request.view.last.value >= m_run.eventCount() && !m_mode.isLesson()) {
         request.view.now = m_run.now();
     }
@@ -155,7 +160,7 @@ RenderRequest DiagramContent::renderRequest() const
         // A presentation has its requests in a menu, and needs their lane for rival rounds.
         std::erase_if(*request.view.pending, [&](const render::PendingMark& mark) {
             return m_isPresented && stepper.allowed() == nullptr
-                && mark.index != stepper.state().list().proposed
+                && (mark.index != stepper.state().list().proposed || hidesLaterEvents())
                 && stepper.entries()[mark.index].choice.kind == session::Choice::Kind::Request;
         });
     }

@@ -8776,14 +8776,6 @@ The partition replaces earlier cuts.</source>
         <translation>做出与之前不同的选择会开始一个新分支。</translation>
     </message>
     <message>
-        <source>Hide previews</source>
-        <translation>隐藏预览</translation>
-    </message>
-    <message>
-        <source>Hides the previews and the steps after the cursor, so that you can ask a class first (P)</source>
-        <translation>隐藏预览和光标之后的步骤，以便先向学生提问(P)</translation>
-    </message>
-    <message>
         <source>Enter or 1–9: take</source>
         <translation>Enter 或 1–9：执行</translation>
     </message>
@@ -8808,10 +8800,6 @@ The partition replaces earlier cuts.</source>
         <translation>A：全部投递</translation>
     </message>
     <message>
-        <source>P: hide previews</source>
-        <translation>P：隐藏预览</translation>
-    </message>
-    <message>
         <source>U: duplicate</source>
         <translation>U：复制</translation>
     </message>
@@ -8830,6 +8818,22 @@ The partition replaces earlier cuts.</source>
     <message>
         <source>S: disk syncs</source>
         <translation>S：磁盘同步</translation>
+    </message>
+    <message>
+        <source>Hide previews (P)</source>
+        <translation>隐藏预览(P)</translation>
+    </message>
+    <message>
+        <source>Hides the previews and the steps after the cursor, so that you can ask a class first</source>
+        <translation>隐藏预览和光标之后的步骤，以便先向学生提问</translation>
+    </message>
+    <message>
+        <source>A: all</source>
+        <translation>A：全部</translation>
+    </message>
+    <message>
+        <source>Esc: leave</source>
+        <translation>Esc：退出</translation>
     </message>
 </context>
 <context>

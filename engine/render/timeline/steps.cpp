@@ -255,7 +255,8 @@ StepAxisPicture paintAxis(const TimelineFrame& lanes, const PlacedDiagram& place
     drawAnnotations(frame);
     drawPerspective(frame);
     drawGutter(frame);
-    if (trace::capabilitiesOf(frame.trace.about()).seesTimes && frame.staging.shows("timers")) {
+    if (trace::capabilitiesOf(frame.trace.about()).seesTimes && frame.staging.shows("timers")
+        && options.showsTimes) {
         drawTimesOfSteps(frame, 0, 40);
     }
     giveKeysBySubject(frame.drawing);

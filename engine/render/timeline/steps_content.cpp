@@ -203,7 +203,7 @@ private:
     {
         using namespace std::chrono_literals;
         constexpr std::uint64_t manyMessages = 40;
-        if (!m_frame.staging.shows("timers") && folded == 0) {
+        if ((!m_frame.staging.shows("timers") || !m_frame.options.showsTimes) && folded == 0) {
             // A lesson that hides timers is about order, so it shows no idle time.
             return false;
         }

@@ -175,7 +175,7 @@ void Topology::addInteractionTo(render::TopologyOptions& options) const
 {
     const auto& stepper = m_run.stepper();
     options.selected = m_firstEnd ? m_firstEnd : m_cursor.node();
-    const auto* selected = stepper.state().selectedEntry();
+    const auto* selected = stepper.state().markedEntry();
     const auto message = selected != nullptr ? selected->choice.message : m_cursor.message();
     // The stepper knows which choice is hovered, also if the pointer is in another view.
     const bool isOnChoice = stepper.isActive()

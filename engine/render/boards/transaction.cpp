@@ -362,13 +362,21 @@ private:
                                 : m_vocabulary.translate(withThousandsSeparators(all) + " keys");
     }
 
+    /// Returns the key with its verb. A narrow cell has only the key, and its style as the verb.
+    [[nodiscard]] std::string lockText(const std::string& verb, const std::string& key) const
+    {
+        auto text = m_vocabulary.translate(verb + key);
+        return m_context.measure.width(text, Typeface::Data, 9.5) <= m_columns[Locks].width - 6
+            ? text
+            : key;
+    }
+
     void drawLocks(std::size_t row, std::size_t lane, const NodeTransactionState& part)
     {
         const auto requested = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (requested != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed,
-                  m_vocabulary.translate("wants " + describe::withShortKeys(requested->key)),
+                 {Style::Dashed, lockText("wants ", describe::withShortKeys(requested->key)),
                   ColorRole::Cursor},
                  {}, "locks");
             drawWait(row, lane, requested->key);
@@ -383,7 +391,7 @@ private:
         const auto text = folded(keys, keys.size(), Locks);
         cell(row, lane, Locks,
              {keys.empty() ? Style::Empty : Style::Solid,
-              reads && keys.size() == 1 ? m_vocabulary.translate("reads " + text) : text,
+              reads && keys.size() == 1 ? lockText("reads ", text) : text,
               reads ? ColorRole::Calm : warningColor(m_vocabulary)},
              {}, "locks");
     }

@@ -174,6 +174,11 @@ std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, cons
         });
     std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
     if (kind == "copies") {
+        // While the view is too small to commit, the copies outside it are of no use.
+        const auto members = nodesOfField(state.find("members"));
+        if (members.size() < state.find("parameters.minCopies")->asUInt()) {
+            std::erase_if(nodes, [&](NodeId id) { return !members.contains(id); });
+        }
         nodes.insert(round.node);
     }
     return nodes;
@@ -247,7 +252,7 @@ INSTANTIATE_TEST_SUITE_P(
         test::SizedCluster{"decree", "paxos mode=single nodes=5", R"(mix="propose:1")"},
         test::SizedCluster{"commit", "two_phase_commit participants=3",
                            R"(mix="{transact [write a 1, write b 1]}:1" values=unique)"},
-        test::SizedCluster{"primary", "replication nodes=3"},
+        test::SizedCluster{"primary", "replication nodes=3 minCopies=2"},
         test::SizedCluster{"sloppy", "replication strategy=quorum nodes=5 n=3 sloppy=true"}),
     testing::PrintToStringParamName());
 
@@ -317,6 +322,15 @@ TEST(Rounds, TakeTheQuorumOfANewView)
     EXPECT_EQ(all[0].quorum, 2U);
     EXPECT_EQ(all[0].countAt(all[0].end), 2U);
     EXPECT_EQ(markedRoundsBetween(*run.trace, all[0].begin, all[0].begin).at(0).quorum, 3U);
+}
+
+TEST(Rounds, OfPreVotesEndWhenLatePromisesElectTheirNode)
+{
+    const RoundsOfRun run("cluster paxos nodes=3 preVote=true\nrun 1ms\nrequest campaign to n1\n"
+                          "deliver Campaign from c1 to n1\nfire n1 disk\n"
+                          "deliver Prepare from n1 to n2\nfire n2 disk\nfire n1 election\n"
+                          "deliver Promise from n2 to n1\nexpect n1.role == leader\nstop\n");
+    EXPECT_THAT(run.outcomesOf("preVotes"), testing::ElementsAre(RoundOutcome::Abandoned));
 }
 
 TEST(Rounds, IncludeRetransmissionsAndShareMessages)

@@ -12,6 +12,7 @@ void Paxos::becomeLeader(const Moment& moment, Out& out)
     m_leader = self();
     out.applies("leads", m_ballot);
     out.ends(subjects::leader);
+    out.abandonsRound(rounds::preVotes); // Late promises can elect a node that is asking again.
     m_peers.clear();
     for (const auto acceptor : otherAcceptors()) {
         m_peers[acceptor] = Peer{moment.now, 0};

@@ -42,7 +42,7 @@ void longHandout(benchmark::State& state)
         state,
         fmt::format("cluster raft nodes=5\nrun 500ms\nload rate=5/s\nrun {}s\n", state.range(0)));
 }
-BENCHMARK(longHandout)->Arg(3)->Arg(9)->Arg(27)->Unit(benchmark::kMillisecond);
+BENCHMARK(longHandout)->Arg(3)->Arg(9)->Unit(benchmark::kMillisecond);
 
 } // namespace
 } // namespace lightcone

@@ -1,5 +1,6 @@
 #include "views/panels/stepping/choice_row.h"
 
+#include "engine/render/drawing/fitting.h"
 #include "views/common/theme/text.h"
 
 #include <QHBoxLayout>
@@ -79,7 +80,7 @@ void ChoiceRow::placeButtons()
 {
     if (m_buttons != nullptr) {
         const int needed = m_buttons->sizeHint().width();
-        m_buttons->setGeometry(width() - needed - 2, 2, needed, height() - 4);
+        m_buttons->setGeometry(width() - needed - 2, 0, needed, height());
     }
 }
 
@@ -119,7 +120,7 @@ std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
         parts.push_back({tr("violation"), plain, ColorRole::Bad});
     }
     if (!isSentence && !m_entry.detail.empty()) {
-        parts.push_back({q(m_entry.detail), plain, m_entry.color});
+        parts.push_back({q(m_entry.detail), plain, m_entry.color, m_entry.isSingleMessage()});
     }
     return parts;
 }
@@ -153,11 +154,14 @@ void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
     room.setRight(textRight());
     for (const auto& part : textParts()) {
         const QFontMetrics metrics(part.font);
+        const auto text = metrics.horizontalAdvance(part.text) <= room.width() || !part.isLabel
+            ? part.text
+            : q(std::string(render::shortForm(part.text.toStdString())));
         painter.setFont(part.font);
         painter.setPen(m_theme.colorOf(part.color));
         painter.drawText(room, Qt::AlignVCenter | Qt::TextSingleLine,
-                         metrics.elidedText(part.text, Qt::ElideRight, room.width()));
-        room.setLeft(room.left() + metrics.horizontalAdvance(part.text)
+                         metrics.elidedText(text, Qt::ElideRight, room.width()));
+        room.setLeft(room.left() + metrics.horizontalAdvance(text)
                      + (isChip() ? chipPadding : Space::small + 2));
     }
 }

@@ -64,6 +64,7 @@ private:
         QString text;
         QFont font;
         render::ColorRole color;
+        bool isLabel = false; ///< true for a message's label, which has a short form
     };
 
     [[nodiscard]] QFont fontOf(render::Typeface face) const;

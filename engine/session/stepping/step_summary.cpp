@@ -9,6 +9,7 @@
 #include "engine/render/drawing/sentence.h"
 #include "engine/render/timeline/timeline_frame.h"
 #include "engine/session/stepping/choice_names.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/event_text.h"
 
 #include <algorithm>
@@ -40,6 +41,13 @@ std::string titleOfFault(const trace::Trace& trace, EventId id,
     }
     if (!title.empty()) {
         title.front() = ascii::toUpper(title.front());
+    }
+    // Unlike the diagram's label, a title has room for the type that a message rule selects.
+    if (event.kind == trace::Kind::Rule && event.payload) {
+        const auto rule = event.payload->describe();
+        if (const trace::CardEvaluator fields(trace.about(), &rule); fields.holds("message")) {
+            title += " (" + fields.textAt("message").value_or("") + ")";
+        }
     }
     return title;
 }

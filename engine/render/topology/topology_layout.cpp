@@ -209,8 +209,7 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
         stagingOf(options.vocabulary).hasSinglePicture() && all.height > 320 ? 40 : 16;
     const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
     return {{all.x, isRing ? all.y : all.y + clientHeight, all.width, rest},
-            {all.x + 26, isRing ? all.y + all.height - clientHeight : all.y,
-             std::max(40.0, all.width - 52), clientHeight}};
+            {all.x, isRing ? all.y + all.height - clientHeight : all.y, all.width, clientHeight}};
 }
 
 /// Places the clients as small boxes in a column, between the space for a hint and the space for

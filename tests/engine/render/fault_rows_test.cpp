@@ -160,7 +160,7 @@ TEST(RowsOfFaults, AllLinksOfANodeAreOneBar)
     const DrawnFaultRows rows("cluster raft nodes=3\nat 1s link n1 latency=50ms for 2s\nrun 3s\n");
     EXPECT_THAT(rows.summaries(), ElementsAre("n1 is slow: latency=50ms 1000-3000"));
     const DrawnFaultRows lossy("cluster raft nodes=3\nat 1s link n1 loss=3% for 2s\nrun 3s\n");
-    EXPECT_THAT(lossy.summaries(), ElementsAre(testing::StartsWith("links of n1: loss=")));
+    EXPECT_THAT(lossy.summaries(), ElementsAre(testing::MatchesRegex("links of n1: .*loss=3% .*")));
 }
 
 TEST(RowsOfFaults, TwoFaultsThatShareARowAreBothNamed)

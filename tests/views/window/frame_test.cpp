@@ -152,16 +152,15 @@ protected:
     [[nodiscard]] std::map<std::string, QRect> places() const
     {
         std::map<std::string, QRect> all;
+        const std::set<const QWidget*> pictures{&nodes(), &nodes().board(), &strip(), &canvas()};
         for (const auto* widget : window().stage().findChildren<QWidget*>()) {
-            const bool isPicture = widget == &nodes() || widget == &nodes().board()
-                || widget == &strip() || widget == &canvas();
             const auto* tabs = qobject_cast<const QTabBar*>(widget);
             if (!widget->isVisible() || widget->window() != &window() || scrolls(widget)) {
                 continue;
             }
             const auto name = fmt::format("{} {} {}", widget->metaObject()->className(),
                                           widget->objectName().toStdString(), fmt::ptr(widget));
-            if (isPicture || widget->inherits("QAbstractButton")
+            if (pictures.contains(widget) || widget->inherits("QAbstractButton")
                 || qobject_cast<const Pane*>(widget) != nullptr) {
                 all[name] = placeOf(*widget);
                 if (widget->property("link").toBool()) {
@@ -202,14 +201,12 @@ protected:
     [[nodiscard]] std::vector<std::string> coveredTexts() const
     {
         std::vector<std::pair<QRectF, std::string>> texts;
-        const common::theme::Theme theme;
-        const common::theme::FontMeasure measure(theme);
         const auto read = [&](const QWidget& view, const render::Drawing& drawing) {
             const QRectF place = placeOf(view);
             for (const auto& item : drawing.items) {
                 const auto* text = std::get_if<render::TextItem>(&item.shape);
                 if (text != nullptr && text->opacity > 0) {
-                    const auto box = textBounds(measure, *text).grown(-0.5);
+                    const auto box = textBounds(m_measure, *text).grown(-0.5);
                     texts.emplace_back(
                         QRectF(box.x, box.y, box.width, box.height).translated(place.topLeft())
                             & place,
@@ -247,6 +244,8 @@ private:
             && (widget->inherits("QAbstractScrollArea") || scrolls(widget->parentWidget()));
     }
 
+    const common::theme::Theme m_theme{};
+    const common::theme::FontMeasure m_measure{m_theme};
     std::map<std::string, QRect> m_firstPlaces;
 };
 

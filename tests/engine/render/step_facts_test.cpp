@@ -91,9 +91,8 @@ TEST_F(RepairedLog, TheBoxNamesTheLossAlsoUnderLoad)
     LogChangeCache changes;
     changes.read(*run.trace, *run.recording.states, steps);
     const auto label = labelOfStep(*run.trace, steps[0], {.changes = &changes}, {});
-    ASSERT_FALSE(label.texts.empty());
-    EXPECT_THAT(label.texts[0].text, testing::HasSubstr("a=1"));
-    EXPECT_THAT(label.texts.back().text, testing::HasSubstr("no-op"));
+    ASSERT_EQ(label.texts.size(), 2U) << "n3 also steps down, but the loss comes first";
+    EXPECT_THAT(label.texts[0].text, testing::ContainsRegex("a=1.*no-op"));
     EXPECT_EQ(label.color, ColorRole::Bad);
     EXPECT_FALSE(labelOfStep(*run.trace, steps[0], {.isBackground = true}, {}).texts.empty());
 }

@@ -146,7 +146,13 @@ void PanelSet::buildControls()
     connect(m_requestField, &RequestField::requestSent, m_status, &RunStatus::trackRequest);
 
     auto* transport = new RunControls(m_shared, m_actions, window);
-    m_stage.setBarEnds(*transport, *new RunClock(m_shared, window));
+    auto* clock = new RunClock(m_shared, window);
+    m_stage.setBarEnds(*transport, *clock);
+    // Going on with the run gives the cluster its height back, even if an episode stays selected.
+    connect(&m_shared.playback, &common::run::PlaybackController::started, &m_stage,
+            &Stage::closeMessages);
+    connect(m_actions["toEnd"], &QAction::triggered, &m_stage, &Stage::closeMessages);
+    connect(clock, &RunClock::endRequested, &m_stage, &Stage::closeMessages);
     auto* title = new PresentationBar(m_shared, m_actions, &m_stage);
     m_stage.setPresentationBar(*title);
     connect(m_lesson, &LessonStage::narratingChanged, title, &PresentationBar::setLesson);

@@ -39,6 +39,7 @@ RunClock::RunClock(const WindowContext& shared, QWidget* parent)
 
     connect(m_toEnd, &QToolButton::clicked, &shared.playback,
             &common::run::PlaybackController::goToLatestEvent);
+    connect(m_toEnd, &QToolButton::clicked, this, &RunClock::endRequested);
     connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunClock::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunClock::refresh);
     refresh();

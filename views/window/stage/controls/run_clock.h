@@ -17,6 +17,10 @@ class RunClock final : public QWidget
 public:
     RunClock(const WindowContext& shared, QWidget* parent);
 
+signals:
+    /// The user has clicked *Go to end*.
+    void endRequested();
+
 protected:
     bool event(QEvent* event) override;
 

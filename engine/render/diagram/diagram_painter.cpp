@@ -429,9 +429,12 @@ void DiagramPainter::paintRoundLabel(Drawing& drawing, const DiagramRound& round
     }
     const double indent = rows.hasTwoLines ? 0 : titleWidth + 8;
     const double size = m_geometry.roundResultSize();
+    const double smaller = std::max(size - 1, 9.5);
+    // A page may scale a figure down, so its captions shrink less than the window's.
+    const double smallest = m_geometry.isFigure() ? smaller : 9.5;
     // A caption that loses words could state something false, so only whole forms are tried.
     for (const auto& form : {round.result, round.shortResult, shortForm(round.result)}) {
-        for (const double formSize : {size, std::max(size - 1, 9.5), 9.5}) {
+        for (const double formSize : {size, smaller, smallest}) {
             if (m_measure.width(form, Typeface::Ui, formSize) <= room - indent
                 && tryAdd({{x + indent, y - 5}, form, round.resultColor, formSize}) > 0) {
                 return;

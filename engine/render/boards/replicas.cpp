@@ -105,8 +105,8 @@ private:
         m_statusWidth = !hasStatus ? 0 : body.width >= 400 ? wideStatusWidth : 76;
         const double width = m_rows.right - m_rows.left - m_statusWidth;
         auto columns = static_cast<std::size_t>(std::max(1.0, width / minKeyPitch));
-        readKeys(columns);
-        // Long values get fewer and wider columns.
+        // Few keys and long values get wider columns, which also have room for the word "stale".
+        columns = std::min(columns, std::max<std::size_t>(readKeys(columns), 3));
         while (columns > 1 && widestText() + 12 > width / static_cast<double>(columns)) {
             --columns;
         }

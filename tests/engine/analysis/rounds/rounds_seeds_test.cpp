@@ -174,11 +174,15 @@ std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, cons
         });
     std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
     if (kind == "copies") {
-        // While the view is too small to commit, the copies outside it are of no use.
+        // A replica that only catches up does not count. One that is being admitted counts only in
+        // the rounds that were marked since, so the oracle requires just that it has the copy.
         const auto members = nodesOfField(state.find("members"));
-        if (members.size() < state.find("parameters.minCopies")->asUInt()) {
-            std::erase_if(nodes, [&](NodeId id) { return !members.contains(id); });
-        }
+        const auto admitting = nodesOfField(state.find("admitting"));
+        const auto counted = round.countedAt(trace::newestEvent);
+        std::erase_if(nodes, [&](NodeId id) {
+            return !members.contains(id)
+                && !(admitting.contains(id) && std::ranges::contains(counted, id));
+        });
         nodes.insert(round.node);
     }
     return nodes;
@@ -252,7 +256,7 @@ INSTANTIATE_TEST_SUITE_P(
         test::SizedCluster{"decree", "paxos mode=single nodes=5", R"(mix="propose:1")"},
         test::SizedCluster{"commit", "two_phase_commit participants=3",
                            R"(mix="{transact [write a 1, write b 1]}:1" values=unique)"},
-        test::SizedCluster{"primary", "replication nodes=3 minCopies=2"},
+        test::SizedCluster{"primary", "replication nodes=3"},
         test::SizedCluster{"sloppy", "replication strategy=quorum nodes=5 n=3 sloppy=true"}),
     testing::PrintToStringParamName());
 

@@ -193,8 +193,8 @@ TEST_F(RedisPictures, FillTheBoardOfReplicas)
     const auto texts =
         textsOf(render::drawBoard(about, cluster, nullptr, options, measure).drawing);
     EXPECT_THAT(texts,
-                testing::IsSupersetOf({"differs", "up to date", "60 bytes behind", "stale",
-                                       "replica", "n1 has diverged"}));
+                testing::IsSupersetOf({"differs", "up to date", "60 bytes behind", "stale", "n3",
+                                       "n1 has diverged"}));
     EXPECT_THAT(texts, testing::Not(testing::Contains("s1")));
 }
 

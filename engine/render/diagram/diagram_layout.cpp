@@ -585,8 +585,10 @@ DiagramLayout layOutDiagram(const MessageDiagram& diagram, const DiagramGeometry
     }
     // A row also needs room for the arrows that enter and leave it.
     const double width = geometry.rowWidth - 2.5 * cutArrowRun;
-    const auto breaks = chooseRowBreaks(withCutCounts(oneRow.stepExtents(), diagram, spans), width,
-                                        width * geometry.overlongRowFactor);
+    const auto breaks =
+        chooseRowBreaks(geometry.packsRows ? oneRow.stepExtents()
+                                           : withCutCounts(oneRow.stepExtents(), diagram, spans),
+                        width, width * geometry.overlongRowFactor);
     auto rows = DiagramPlacer(diagram, geometry, spans, measure).place(breaks);
     rows.comparisons += layout.comparisons;
     return rows;

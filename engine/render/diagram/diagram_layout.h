@@ -24,6 +24,7 @@ struct DiagramGeometry
     double overlongRowFactor = 1; ///< how much wider a row may be if that keeps an arrow whole
     /// If positive, a timer, request or fault leaves this room for the time of the one before it.
     double timeLabelWidth = 0;
+    bool packsRows = false; ///< true if a figure takes as few rows as it can, whatever they cut
     double choicesWidth = 0; ///< the room for MessageDiagram::choices
     double top = 0; ///< the y of the top row, in a row of a figure that needs fewer rows of rounds
 

@@ -253,8 +253,13 @@ void DiagramBuilder::nameResponse(DiagramStep& step, EventId id)
     if (!label.text.empty()) {
         const bool hasReasonElsewhere =
             m_trace[id].kind == Kind::Deliver && label.voice == Voice::Refusal;
-        step.texts.push_back(
-            textOfMessage(id, hasReasonElsewhere ? shortForm(label.text) : label.text));
+        // The client's next arrow shows where a redirect leads.
+        const bool isRedirect = !m_vocabulary.staging && m_trace[id].kind == Kind::Deliver
+            && m_trace[id].payload && m_trace[id].payload->name() == "Redirect";
+        step.texts.push_back(textOfMessage(id,
+                                           isRedirect ? m_vocabulary.translate("redirected")
+                                               : hasReasonElsewhere ? shortForm(label.text)
+                                                                    : label.text));
         step.color = label.voice == Voice::Plain
             ? colorNamedBy(label.text).value_or(ColorRole::Muted)
             : label.color;

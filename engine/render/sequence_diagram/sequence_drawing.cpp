@@ -3,6 +3,7 @@
 #include "engine/render/sequence_diagram/sequence_diagram.h"
 
 #include <algorithm>
+#include <utility>
 
 /// Paints the picture of a sequence diagram, with its lanes and bars.
 namespace lightcone::render {
@@ -34,6 +35,18 @@ public:
         while (wrapWidth > 0 && m_spacing > minSpacing
                && static_cast<double>(m_layout.rows.size()) * m_geometry.height > pageHeight) {
             m_spacing -= 7;
+            layOut(rows, height, wrapWidth);
+        }
+        // If that is not enough, one page matters more than whole arrows, and then than roomy
+        // lanes.
+        constexpr double rowGap = 18;
+        constexpr double minPackedSpacing = 20;
+        while (wrapWidth > 0 && m_layout.rows.size() > 1 && m_spacing > minPackedSpacing
+               && static_cast<double>(m_layout.rows.size()) * (m_geometry.height + rowGap)
+                   > pageHeight) {
+            if (std::exchange(m_packsRows, true)) {
+                m_spacing = std::max(minPackedSpacing, m_spacing - 3.5);
+            }
             layOut(rows, height, wrapWidth);
         }
     }
@@ -88,6 +101,11 @@ private:
         m_geometry.fontSize = std::min(m_geometry.fontSize, 11.5);
         m_geometry.spacingFactor = height > 0 ? 1 : m_spacing / 48; // The arrows keep their slope.
         m_geometry.rowWidth = wrapWidth > 0 ? wrapWidth - m_left - PlacedRow::letterWidth : 0;
+        if (m_packsRows) {
+            m_geometry.packsRows = true;
+            m_geometry.overlongRowFactor = 1.06;
+            m_geometry.lanes.boxHeight = std::max(m_geometry.lanes.boxHeight, 15.0);
+        }
         m_layout = layOutDiagram(m_diagram.picture, m_geometry, m_measure);
     }
 
@@ -156,6 +174,7 @@ private:
     double m_left = 40; ///< where the lanes begin
     /// The lane spacing if no height is given.
     double m_spacing = m_diagram.lanes.size() > 8 ? 34 : 48;
+    bool m_packsRows = false;
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;
 };

@@ -276,10 +276,9 @@ struct ClusterStatus
     std::vector<NodeId> unseen{}; ///< nodes that appear only in the records of their peers
     std::vector<NodeId> removed{};
     std::vector<NodeId> cutOff{}; ///< nodes outside the largest side of a partition
-    std::vector<NodeId> slow{}; ///< nodes whose links all have a changed latency
     std::vector<trace::Symptom> symptoms{};
     std::uint64_t cutLinks = 0; ///< the number of cut links, if they do not form a partition
-    std::uint64_t disturbances = 0; ///< the other open link, rule, clock and disk faults
+    std::uint64_t disturbances = 0; ///< the number of open link, rule, clock and disk faults
     /// One episode for each card row that has a `now` text and open episodes: which nodes wait, and
     /// for whom.
     std::vector<Episode> stuck{};

@@ -645,12 +645,7 @@ void FaultTracker::updateStatus(ClusterStatus& present) const
             return isRepeatOf(earlier, *each) && earlier.nodes == each->nodes
                 && earlier.groups == each->groups && earlier.text == each->text;
         });
-        if (each->is(EpisodeType::Link) && each->nodes.size() == 1 && each->count <= 1
-            && each->text.starts_with("latency=") && !each->text.contains(' ')) {
-            addNode(present.slow, each->nodes.front());
-        } else if (!repeats || each->is(EpisodeType::Rule)) {
-            ++present.disturbances;
-        }
+        present.disturbances += !repeats || each->is(EpisodeType::Rule) ? 1 : 0;
     }
 }
 

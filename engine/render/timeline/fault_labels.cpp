@@ -177,11 +177,10 @@ std::string labelOfLinkChange(const OverviewFrame& frame,
                               const trace::Event& effect)
 {
     const auto& words = frame.vocabulary;
-    const bool onlyDelays = change.settings.size() == 1 && change.settings.front().key == "latency";
     const auto links = !change.from ? words.translate("network")
-        : !change.to ? fillPlaceholders(words.translate(onlyDelays ? "{} is slow" : "links of {}"),
-                                        {targetName(frame, *change.from)})
-                     : targetName(frame, *change.from) + (change.oneWay ? "→" : "–")
+        : !change.to
+        ? fillPlaceholders(words.translate("links of {}"), {targetName(frame, *change.from)})
+        : targetName(frame, *change.from) + (change.oneWay ? "→" : "–")
             + targetName(frame, *change.to);
     // The event lists all settings of the link, including those that other faults have changed. If
     // other faults are active, show only this fault's settings.

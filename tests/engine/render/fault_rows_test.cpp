@@ -158,7 +158,7 @@ TEST(RowsOfFaults, AViolationAtTheEndKeepsItsLabelAfterALongFault)
 TEST(RowsOfFaults, AllLinksOfANodeAreOneBar)
 {
     const DrawnFaultRows rows("cluster raft nodes=3\nat 1s link n1 latency=50ms for 2s\nrun 3s\n");
-    EXPECT_THAT(rows.summaries(), ElementsAre("n1 is slow: latency=50ms 1000-3000"));
+    EXPECT_THAT(rows.summaries(), ElementsAre("links of n1: latency=50ms 1000-3000"));
     const DrawnFaultRows lossy("cluster raft nodes=3\nat 1s link n1 loss=3% for 2s\nrun 3s\n");
     EXPECT_THAT(lossy.summaries(), ElementsAre(testing::MatchesRegex("links of n1: .*loss=3% .*")));
 }
@@ -168,7 +168,7 @@ TEST(RowsOfFaults, TwoFaultsThatShareARowAreBothNamed)
     const DrawnFaultRows rows(
         "cluster raft nodes=5\nat 1s pause n1\nat 2s pause n2\nat 3s pause n3\n"
         "at 4s crash n4\nat 5s link n5 latency=50ms\nat 19s stop\n");
-    EXPECT_THAT(allTexts(rows.drawing), Contains("n4 is down, n5 is slow"));
+    EXPECT_THAT(allTexts(rows.drawing), Contains("n4 is down, links of n5"));
 }
 
 TEST(RowsOfFaults, PlannedFaultsAreDashedAndContinueTheirBars)

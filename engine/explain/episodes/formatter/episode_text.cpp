@@ -357,7 +357,6 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog,
     tell(present.unseen, "{node} is not observed.", "{node} are not observed.");
     tell(present.removed, "{node} was removed.", "{node} were removed.");
     tell(present.cutOff, "{node} is cut off.", "{node} are cut off.");
-    tell(present.slow, "{node} is slow.", "{node} are slow.");
     count(present.cutLinks, "A link is cut.", "{count} links are cut.");
     count(present.disturbances, "A fault is still active.", "{count} faults are still active.");
     std::ranges::move(narrator.activeSymptomLines(present), std::back_inserter(lines));

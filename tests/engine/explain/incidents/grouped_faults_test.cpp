@@ -110,14 +110,6 @@ TEST(GroupedFaults, ARepeatedSettingIsOneDisturbance)
     EXPECT_EQ(run.story.status.disturbances, 2U);
 }
 
-TEST(GroupedFaults, TheStatusNamesASlowNode)
-{
-    const ReportedRun run("cluster raft nodes=3\nat 1s link n2 latency=50ms\nlink n3 loss=3%\n"
-                          "at 3s stop\n");
-    EXPECT_THAT(run.story.status.slow, ElementsAre(NodeId(2)));
-    EXPECT_EQ(run.story.status.disturbances, 1U);
-}
-
 TEST(GroupedFaults, AllLinksOfANodeAreOneEpisode)
 {
     EXPECT_THAT(changesOf(ReportedRun("cluster raft nodes=3\nat 1s link n1 loss=3% for 1s\n"

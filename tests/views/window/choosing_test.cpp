@@ -3,6 +3,7 @@
 #include "engine/core/dice.h"
 #include "tests/views/window/stepping_window.h"
 #include "views/panels/stepping/choice_list_view.h"
+#include "views/panels/strip/fault_strip.h"
 
 #include <QCheckBox>
 
@@ -253,6 +254,28 @@ TEST_F(Choosing, ASwitchHidesPreviewsAndFutureSteps)
     child<panels::stepping::SteppingView>().findChild<QCheckBox*>()->click();
     settle();
     EXPECT_EQ(showsFuture(), std::pair(true, true));
+}
+
+TEST_F(Choosing, TheSwitchAlsoHidesLaterFaultsInTheBar)
+{
+    beginElection();
+    take(", n1 → n2$");
+    run().act("crash n3");
+    settle();
+    auto& strip = child<panels::strip::FaultStrip>();
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return strip.runStrip() && !strip.runStrip()->bars.empty(); }));
+    run().cursor().setEvent(EventId(1), Instant{});
+    settle();
+    const auto showsCrash = [&] {
+        const auto picture = strip.grab().toImage();
+        const auto centre = strip.runStrip()->bars.front().rect.centre();
+        return picture.pixel(QPointF(centre.x, centre.y).toPoint())
+            != picture.pixel(picture.width() - 1, 0);
+    };
+    EXPECT_TRUE(showsCrash());
+    press(Qt::Key_P);
+    EXPECT_FALSE(showsCrash());
 }
 
 TEST_F(Choosing, APresentationShowsAllMessagesOfASplitVote)

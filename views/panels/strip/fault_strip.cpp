@@ -5,6 +5,7 @@
 #include "engine/session/editing/planned_faults.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/run/time_axis.h"
 #include "views/common/theme/text.h"
 #include "views/panels/strip/fault_inspector.h"
@@ -110,6 +111,8 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     connect(&run, &common::run::RunView::episodeLogChanged, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &FaultStrip::followCursor);
+    connect(&run.stepper(), &common::run::ManualStepper::hidesFutureChanged, this,
+            qOverload<>(&QWidget::update));
     connect(m_editor, &FaultEditor::editStarted, this, [this] {
         m_beforeEdit = runStrip();
         m_shown->preview.reset();
@@ -313,6 +316,10 @@ render::Drawing FaultStrip::drawing() const
     const auto& outcome = m_editor->preview() && m_shown->preview ? m_shown->preview : runStrip();
     drawing.addDrawing(outcome->responses, {});
     drawBars(drawing);
+    if (m_run.stepper().hidesLaterEvents()) {
+        const double left = runStrip()->scale.x(m_run.cursor().instant());
+        drawing.add(RectItem{{left, 0, width() - left, 1.0 * height()}, 0, {ColorRole::Panel}});
+    }
     drawTrack(drawing);
     if (m_editor->state() != FaultEditor::State::Idle) {
         drawEdit(drawing);

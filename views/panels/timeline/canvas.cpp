@@ -385,7 +385,7 @@ void Canvas::paintEvent(QPaintEvent*)
     }
     paintPicture(painter);
     // The messages end at the cursor by themselves. The overview always has the whole run.
-    if (m_content.hidesLaterEvents() && showsOverview()) {
+    if (m_run.stepper().hidesLaterEvents() && showsOverview()) {
         const double left = std::max(m_navigator.cursorX(), scale().gutter);
         painter.fillRect(QRectF(left, 0, std::max(width() - left, 0.0), height()),
                          m_theme.colorOf(render::ColorRole::Background));

@@ -52,6 +52,8 @@ public:
 
     /// Whether previews and the steps after the cursor are hidden, also outside manual stepping.
     [[nodiscard]] bool hidesFuture() const { return m_options.hidesFuture; }
+    /// Returns true if the run has events after the cursor, and the user has hidden them.
+    [[nodiscard]] bool hidesLaterEvents() const { return hidesFuture() && !isAtEnd(); }
     void setHidesFuture(bool hides);
 
     /// Returns the choices of the puzzle that is being played; nullptr outside a puzzle.

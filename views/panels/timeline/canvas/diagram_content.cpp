@@ -43,11 +43,6 @@ void DiagramContent::setPreview(trace::TracePtr trace,
     m_previewEpisodeLog = std::move(episodeLog);
 }
 
-bool DiagramContent::hidesLaterEvents() const
-{
-    return m_run.stepper().hidesFuture() && !m_run.stepper().isAtEnd();
-}
-
 bool DiagramContent::showsChoices() const
 {
     const auto& stepper = m_run.stepper();
@@ -145,12 +140,12 @@ RenderRequest DiagramContent::renderRequest() const
     if (request.view.last.value >= m_run.eventCount() && !m_mode.isLesson()) {
         request.view.now = m_run.now();
     }
-    if (hidesLaterEvents() && m_cursor.event() <= request.view.last) {
+    if (m_run.stepper().hidesLaterEvents() && m_cursor.event() <= request.view.last) {
         request.view.last = m_cursor.event();
         request.view.now = m_cursor.instant();
     }
     // The time axis draws all indexed events, and its captions would tell how a round ends.
-    if (hidesLaterEvents() && !m_mode.showsSteps() && !m_mode.showsOverview()) {
+    if (m_run.stepper().hidesLaterEvents() && !m_mode.showsSteps() && !m_mode.showsOverview()) {
         request.last = m_cursor.event();
         request.forgetsLaterEvents = true;
     }
@@ -160,7 +155,8 @@ RenderRequest DiagramContent::renderRequest() const
         // A presentation has its requests in a menu, and needs their lane for rival rounds.
         std::erase_if(*request.view.pending, [&](const render::PendingMark& mark) {
             return m_isPresented && stepper.allowed() == nullptr
-                && (mark.index != stepper.state().list().proposed || hidesLaterEvents())
+                && (mark.index != stepper.state().list().proposed
+                    || m_run.stepper().hidesLaterEvents())
                 && stepper.entries()[mark.index].choice.kind == session::Choice::Kind::Request;
         });
     }

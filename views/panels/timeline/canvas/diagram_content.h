@@ -39,9 +39,6 @@ public:
     [[nodiscard]] bool isPresented() const { return m_isPresented; }
     void setPresented(bool presented) { m_isPresented = presented; }
 
-    /// Whether the user hides events that lie after the cursor, and there are such events.
-    [[nodiscard]] bool hidesLaterEvents() const;
-
     /// Whether the diagram ends with the choices of manual stepping.
     [[nodiscard]] bool showsChoices() const;
 

@@ -125,6 +125,7 @@ void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
         if (caughtUp && alone && m_admitting.insert(node).second) {
             out.write(Require{m_epoch, node});
             out.note("n{} has caught up: asks to let it in", node.value);
+            WaitMarks(m_node).markAdmission(node, follower.match, out);
             WaitMarks(m_node).markWaits(moment, out);
         }
         if (m_admitting.contains(node)) {

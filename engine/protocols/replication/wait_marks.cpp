@@ -90,6 +90,16 @@ void WaitMarks::markPendingRounds(Out& out) const
     }
 }
 
+/// A synchronous primary also waits for a node that it admits. So the pending writes need that
+/// node's copy too, and the node already has the writes up to `match`.
+void WaitMarks::markAdmission(NodeId node, Index match, Out& out) const
+{
+    if (!isChain() && isSynchronous(parameters()) && !waitsForMembers()) {
+        markPendingRounds(out);
+        out.countsReply(rounds::copies(match), node);
+    }
+}
+
 /// Marks the waits of the writes after index `after`, on a chain node behind the head.
 void WaitMarks::markForwardedWrites(const Moment& moment, Index after, Out& out) const
 {

@@ -14,6 +14,7 @@ public:
     void markWait(const Moment&, node::Subject waiter, Index index, Out&) const;
     void markRound(Index, Out&) const;
     void markPendingRounds(Out&) const;
+    void markAdmission(NodeId, Index match, Out&) const;
     void markForwardedWrites(const Moment&, Index after, Out&) const;
     void markWaits(const Moment&, Out&) const;
     void markStored(NodeId follower, Index before, Index match, Out&) const;

@@ -172,19 +172,18 @@ std::optional<std::set<NodeId>> countedByState(const trace::RunInfo& about, cons
         state.find(kind == "entry" ? "matchIndex" : "followers"), [&](const auto& progress) {
             return (kind == "entry" ? progress : *progress.find("match")).asUInt() >= round.number;
         });
-    std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
-    if (kind == "copies") {
-        // A replica that only catches up does not count. One that is being admitted counts only in
-        // the rounds that were marked since, so the oracle requires just that it has the copy.
-        const auto members = nodesOfField(state.find("members"));
-        const auto admitting = nodesOfField(state.find("admitting"));
-        const auto counted = round.countedAt(trace::newestEvent);
-        std::erase_if(nodes, [&](NodeId id) {
-            return !members.contains(id)
-                && !(admitting.contains(id) && std::ranges::contains(counted, id));
-        });
-        nodes.insert(round.node);
+    if (kind == "entry") {
+        std::erase_if(nodes, [&](NodeId id) { return !std::ranges::contains(round.voters, id); });
+        return nodes;
     }
+    // A replica that only catches up does not count. A replica that is being admitted counts,
+    // unless the view is too small to commit any write.
+    auto counting = nodesOfField(state.find("members"));
+    if (counting.size() >= 2) {
+        counting.merge(nodesOfField(state.find("admitting")));
+    }
+    std::erase_if(nodes, [&](NodeId id) { return !counting.contains(id); });
+    nodes.insert(round.node);
     return nodes;
 }
 

@@ -102,7 +102,7 @@ std::vector<Stall> StallTracker::stallsAt(Instant now, std::vector<Stall> shownB
             model.running().empty() && std::ranges::all_of(latest.requests, [&](auto number) {
                 return model.all()[number].outcome == requests::Outcome::Succeeded;
             });
-        // A node that is down waits no longer, although its clients do.
+        // A crash ends the node's own wait, although its clients keep waiting.
         const auto isDown = [&](NodeId node) {
             return !m_analysis->conditions()
                         .during(now, now, requests::FaultCondition::Kind::Down, node)

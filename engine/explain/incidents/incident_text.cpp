@@ -85,9 +85,9 @@ public:
     }
 
 private:
-    /// Decides which rows are folded away. Violations stay visible. Faults and load changes also
-    /// stay visible if no sentence of the summary names a cause, and in a run without a load, whose
-    /// decisive steps make no sense without them.
+    /// Decides which rows are folded away. Violations stay visible. Faults and load changes stay
+    /// visible if the summary names no cause. A run without a load shows all its faults, because
+    /// they explain its decisive steps.
     void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd,
                        bool namesCause) const
     {

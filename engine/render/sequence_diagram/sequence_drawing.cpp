@@ -37,8 +37,8 @@ public:
             m_spacing -= 7;
             layOut(rows, height, wrapWidth);
         }
-        // If that is not enough, one page matters more than whole arrows, and then than roomy
-        // lanes.
+        // If the figure still exceeds a page, first break rows within arrows, and then move the
+        // lanes closer together.
         constexpr double rowGap = 18;
         constexpr double minPackedSpacing = 20;
         while (wrapWidth > 0 && m_layout.rows.size() > 1 && m_spacing > minPackedSpacing

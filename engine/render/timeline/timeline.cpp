@@ -142,7 +142,7 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
     const auto& nodes = index.index().nodes();
     const auto count = std::ranges::count_if(nodes, isClient);
     const bool apart = std::ranges::any_of(options.lanes, isClient);
-    // The picture of the nodes also counts the clients that have sent nothing yet.
+    // The lane counts only clients that have sent a request, whereas the cluster shows them all.
     const bool hasIdle = std::cmp_less(count, index.about().clients.size());
     return (apart ? "▾ " : "▸ ")
         + fillPlaceholders(hasIdle ? options.vocabulary.translate("{} active clients")

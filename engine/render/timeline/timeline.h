@@ -164,7 +164,7 @@ struct TimelineOptions // NOLINT(clang-analyzer-optin.performance.Padding): one 
     bool fillsHeight = false;
     /// True to give the first client a lane before its first request, which then moves no lane.
     bool showsIdleClient = false;
-    /// Only on the "Steps" axis: false to leave out the times and the idle intervals.
+    /// If false, the "Steps" axis shows no times and no idle intervals.
     bool showsTimes = true;
 
     /// Returns the node's group, or nullptr if it is in no group.

@@ -86,7 +86,7 @@ private:
                 std::ranges::any_of(std::array{link.from, link.to}, [&](NodeId end) {
                     return models.contains(end) && models.at(end) == link.model;
                 });
-            // A slow node adds no links that the picture would not have otherwise.
+            // If a node's badge names the change, a link that is normally hidden stays hidden.
             if (isClient(pair.first) || m_canvas.representativeOf(pair.second) != pair.second
                 || (hasBadge && !link.cut && !m_links.contains(pair))) {
                 continue;

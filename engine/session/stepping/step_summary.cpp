@@ -42,7 +42,7 @@ std::string titleOfFault(const trace::Trace& trace, EventId id,
     if (!title.empty()) {
         title.front() = ascii::toUpper(title.front());
     }
-    // Unlike the diagram's label, a title has room for the type that a message rule selects.
+    // The title of a message rule also names the type of the affected messages.
     if (event.kind == trace::Kind::Rule && event.payload) {
         const auto rule = event.payload->describe();
         if (const trace::CardEvaluator fields(trace.about(), &rule); fields.holds("message")) {

@@ -71,8 +71,8 @@ public:
     [[nodiscard]] bool isPointedAt() const { return m_hovered || m_tapped; }
     /// Returns nullptr if the list is empty.
     [[nodiscard]] const ChoiceEntry* selectedEntry() const;
-    /// Returns the selected entry as the views show it. While the future is hidden, that is nullptr
-    /// for the choice that the branch makes next, until the user selects an entry.
+    /// Returns the entry that the views highlight, which is normally the selected entry. While the
+    /// future is hidden, the recorded next choice is not highlighted unless the user selects it.
     [[nodiscard]] const ChoiceEntry* markedEntry() const;
     /// Returns false if the entry was marked already, or does not exist.
     bool select(std::size_t index);

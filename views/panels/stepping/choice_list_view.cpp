@@ -227,8 +227,8 @@ void ChoiceListView::rebuild()
     }
 }
 
-/// All rows or none are sentences, and a sentence also fits beside the buttons. So no row changes
-/// its wording under the mouse.
+/// Returns true if each choice's sentence fits into its row, together with the buttons that appear
+/// on hover. Otherwise all rows use the short form, so that hovering changes no row's text.
 bool ChoiceListView::hasRoomForSentences() const
 {
     const auto& list = m_stepper.state().list();

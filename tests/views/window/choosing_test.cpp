@@ -268,7 +268,7 @@ TEST_F(Choosing, TheSwitchAlsoHidesLaterFaultsInTheBar)
     run().cursor().setEvent(EventId(1), Instant{});
     settle();
     const auto showsCrash = [&] {
-        const auto picture = strip.grab().toImage();
+        const auto picture = strip.QWidget::grab().toImage();
         const auto centre = strip.runStrip()->bars.front().rect.centre();
         return picture.pixel(QPointF(centre.x, centre.y).toPoint())
             != picture.pixel(picture.width() - 1, 0);

@@ -327,6 +327,18 @@ TEST(Rounds, TakeTheQuorumOfANewView)
     EXPECT_EQ(markedRoundsBetween(*run.trace, all[0].begin, all[0].begin).at(0).quorum, 3U);
 }
 
+TEST(Rounds, CountTheCopyOfAReplicaFromTheStartOfItsAdmission)
+{
+    const RoundsOfRun run("cluster replication nodes=3 latency=1ms clientTimeout=10s\nrun 200ms\n"
+                          "crash n3\nrun 1s\ndisk n2 slow=300ms\nrequest put x 1 to n1\n"
+                          "run 5ms\nrestart n3\nuntil size(n1.admitting) == 1\nstop\n");
+    const auto last = run.events.back();
+    const auto open = markedRoundsBetween(*run.trace, last, last);
+    ASSERT_EQ(open.size(), 1U);
+    EXPECT_EQ(open[0].quorum, 3U);
+    EXPECT_THAT(open[0].countedAt(last), testing::ElementsAre(NodeId(1), NodeId(3)));
+}
+
 TEST(Rounds, OfPreVotesEndWhenLatePromisesElectTheirNode)
 {
     const RoundsOfRun run("cluster paxos nodes=3 preVote=true\nrun 1ms\nrequest campaign to n1\n"

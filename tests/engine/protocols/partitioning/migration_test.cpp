@@ -283,10 +283,11 @@ TEST(Migration, TheNewOwnerAnswersWhatWasForwardedOnceItHasTheShard)
 TEST(Serving, AWriteThatComesAgainCountsOnce)
 {
     Process store(first, small());
-    const Do swap{{clientId(1), 1}, NodeId(1), 1, 1, kv::Cas{"a", std::nullopt, "1"}};
+    Do swap{{clientId(1), 1}, NodeId(1), 1, 1, kv::Cas{"a", std::nullopt, "1"}};
     store.receive(1, swap);
+    swap.router = NodeId(2);
     store.receive(2, swap);
-    EXPECT_EQ(store.sentTo<Done>(2)->result.outcome, kv::Outcome::Done);
+    EXPECT_EQ(store.sentTo<Done>(2).value().result.outcome, kv::Outcome::Done);
     EXPECT_TRUE(store.written<Execute>().empty());
     store.receive(1, putOf(3, "a", "3"));
     store.receive(1, putOf(2, "a", "2"));
